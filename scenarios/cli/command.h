@@ -12,14 +12,15 @@
 
 namespace assize::scenarios {
 
-/// A command of the program. Each file in commands/ fills in one.
+/// One command of the program, such as `run`. Each file in commands/ defines one command.
 struct Command {
     CLI::App& line;              // The parser of the whole command line.
     CLI::App* parser = nullptr;  // The parser of this command, which `line` owns.
     std::function<ExitCode(const CommonOptions&)> run = {};  // Called at most once, after parsing.
 
-    /// Sets the name of the command and the function that carries it out. Returns the options that
-    /// `function` will get; they live as long as the command. Must be called first.
+    /// Sets the name of the command and the function that runs it. Returns the options object that
+    /// will be passed to `function`. The object lives as long as the command.
+    /// Requires: define() is called before any other method.
     template <class Options>
     auto& define(const char* name, ExitCode (*function)(Options, const CommonOptions&),
                  const char* description) {
@@ -42,7 +43,7 @@ struct Command {
         return option(name, type, value, meaning)->required();
     }
 
-    /// Adds an option that can be repeated. Each occurrence takes one word.
+    /// Adds an option that can be repeated. Each use of the option takes one value.
     CLI::Option* repeatable(const char* names, const char* type, std::vector<std::string>& values,
                             const std::string& meaning) {
         return option(names, type, values, meaning)->allow_extra_args(false);

@@ -130,7 +130,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
     add_common_options(line, common);
     line.require_subcommand(0, 1);
 
-    // The words after "serve ... --" or "hunt ... --" belong to another program.
+    // The arguments after "serve ... --" or "hunt ... --" are the command line of another program.
     const char* const* const end = argv + argc;
     const auto takes_command = [](std::string_view word) {
         return word == "serve" || word == "hunt";
@@ -146,9 +146,11 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
             commands.back().parser->group(group.heading);
         }
     }
-    line.footer(kHowToStart);  // Commands that are added later would inherit it.
+    // The footer is set last, because commands that are added later would inherit it.
+    line.footer(kHowToStart);
 
-    // "help run" means "run --help". Without the option, an unknown command is reported as such.
+    // Treat "help run" as "run --help". If the command is unknown, do not add --help, so that the
+    // parser reports the unknown command.
     std::vector<const char*> words(argv, own_end);
     if (words.size() > 1 && words[1] == std::string_view("help")) {
         words.erase(words.begin() + 1);
@@ -157,7 +159,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
     }
     try {
         line.parse(static_cast<int>(words.size()), words.data());
-    } catch (const CLI::Success& asked_for_text) {  // --help, --version
+    } catch (const CLI::Success& asked_for_text) {  // Thrown for --help and --version.
         std::ostringstream text;
         line.exit(asked_for_text, text);
         fmt::print("{}", text.str());

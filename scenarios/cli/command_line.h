@@ -4,10 +4,10 @@
 
 namespace assize::scenarios {
 
-// Only declared, because main() is compiled alone, and CLI11 takes seconds to compile.
+// Command is only declared here, so that main() does not include CLI11, which compiles slowly.
 struct Command;
 
-/// Declares the name, the options and the help of a command.
+/// A function that declares the name, the options and the help of a command.
 using AddCommand = void(Command& command);
 
 AddCommand add_audit;
@@ -40,8 +40,9 @@ struct CommandGroup {
     std::vector<AddCommand*> commands;
 };
 
-/// Parses the command line, runs its command, and returns the exit code. Errors in the command line
-/// are reported with one line on standard error. `table` has the commands in the order of --help.
+/// Parses the command line, runs the chosen command, and returns the exit code. An invalid command
+/// line is reported in one line on standard error. `table` lists the commands in the order in which
+/// --help shows them.
 int run_command_line(int argc, const char* const* argv, const std::vector<CommandGroup>& table);
 
 }  // namespace assize::scenarios

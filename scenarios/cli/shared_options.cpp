@@ -10,7 +10,8 @@
 namespace assize::scenarios {
 namespace {
 
-/// Adds an option whose text `take` stores. It returns false if the text is not `expected`.
+/// Adds an option whose value is parsed and stored by `take`. If `take` returns false, the value is
+/// rejected with an error message that includes `expected`.
 template <class Take>
 void add_limit(Command& command, const std::string& name, const char* type, const char* expected,
                Take take, const char* meaning) {

@@ -1,6 +1,7 @@
 #pragma once
 
-// The options that several commands have. Each variable must live as long as the command.
+// These functions add options that several commands share. The variable that receives the value of
+// an option must live as long as the command.
 
 #include <optional>
 #include <string>

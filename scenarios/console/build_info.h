@@ -16,16 +16,17 @@ struct Dependency {
 /// Information about the build of this program.
 struct BuildInfo {
     std::string_view version;
-    std::string_view git_revision;  // "unknown" outside a git checkout; "-dirty" after changes.
+    /// "unknown" outside a git checkout. Ends in "-dirty" if the checkout has uncommitted changes.
+    std::string_view git_revision;
     std::string_view compiler;
     std::string_view build_type;
     std::string_view source_scenarios;  // The scenario library in the source tree.
     std::string_view shared_scenarios;  // The installed library, relative to the install prefix.
     std::span<const Dependency> dependencies;
-    std::span<const std::string_view> packages;  // The names in packages.txt.
+    std::span<const std::string_view> packages;  // The package names listed in packages.txt.
 };
 
-/// CMake generates the definition from build_info.cpp.in.
+/// Returns the build information. CMake generates this function from build_info.cpp.in.
 const BuildInfo& build_info();
 
 /// Returns a text such as "assize 0.1.0 (1f3c9aa)".

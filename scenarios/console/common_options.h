@@ -5,15 +5,16 @@
 
 namespace assize::scenarios {
 
-/// Options of all commands.
+/// The options that all commands accept.
 struct CommonOptions {
-    bool json = false;              // Standard output is a single JSON document.
+    bool json = false;              // Print a single JSON document to standard output.
     bool quiet = false;             // Print only errors.
-    bool verbose = false;           // Print details, and timings to standard error.
-    std::string color = "auto";     // Or always, never (print_document.h).
-    std::string progress = "auto";  // Or bar, plain, none (progress.h).
-    std::string summary = {};       // A file for the result as Markdown (print_document.h).
-    /// The words after "--", for the commands that start another program.
+    bool verbose = false;           // Print details, and print timings to standard error.
+    std::string color = "auto";     // "auto", "always" or "never". See print_document.h.
+    std::string progress = "auto";  // "auto", "bar", "plain" or "none". See progress.h.
+    /// The file to which the result is appended as Markdown. See print_document.h.
+    std::string summary = {};
+    /// The arguments after "--". Commands that start another program use them as its command line.
     std::vector<std::string> client_command = {};
 };
 

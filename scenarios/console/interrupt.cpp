@@ -10,7 +10,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// timeout(1) signals the process and then its group, and a closing terminal may send SIGHUP twice.
+/// Signals that arrive within this time count as one request. For example, timeout(1) signals the
+/// process and then its process group, and a closing terminal may send SIGHUP twice.
 constexpr std::int64_t kSameRequestNs = 100'000'000;
 
 volatile std::sig_atomic_t asked = 0;
@@ -30,7 +31,7 @@ extern "C" void on_interrupt(int signal) {
 
 extern "C" void on_broken_pipe(int) {}
 
-/// Returns true under nohup.
+/// Returns true if SIGHUP is ignored, as it is under nohup.
 bool ignores_hangup() {
     struct sigaction action = {};
     sigaction(SIGHUP, nullptr, &action);
@@ -59,7 +60,7 @@ InterruptGuard::~InterruptGuard() {
     if (!ignores_hangup()) set(SIGHUP, SIG_DFL, 0);
 }
 
-// A handler in place of SIG_IGN, which other programs would inherit.
+// This installs an empty handler instead of SIG_IGN, because child processes would inherit SIG_IGN.
 void survive_closed_output() {
     set(SIGPIPE, &on_broken_pipe, SA_RESTART);
 }

@@ -2,9 +2,9 @@
 
 namespace assize::scenarios {
 
-/// Handles Ctrl-C (SIGINT, SIGTERM, SIGHUP) while this object exists: the first one requests the
-/// program to stop, the second one ends it and its ChildProcess. Only the outermost guard has an
-/// effect.
+/// Handles Ctrl-C (SIGINT, SIGTERM, SIGHUP) while this object exists. The first signal asks the
+/// program to stop. The second signal ends the program and its ChildProcess. If guards are nested,
+/// only the outermost guard has an effect.
 class InterruptGuard {
 public:
     InterruptGuard();
@@ -15,7 +15,7 @@ public:
     static bool is_interrupt_requested();
 };
 
-/// Lets writes to a pipe without a reader fail from now on, instead of ending the program.
+/// Makes later writes to a closed pipe return an error, instead of ending the program with SIGPIPE.
 void survive_closed_output();
 
 }  // namespace assize::scenarios

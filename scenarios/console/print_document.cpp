@@ -41,7 +41,7 @@ void print_document(const reports::Document& document, const CommonOptions& comm
                                    .level = common.verbose ? Level::kDetail : Level::kMain};
     if (!common.json && !common.quiet) fmt::print("{}", to_text(document, style));
     if (common.summary.empty()) return;
-    // The file is appended to, because earlier commands of a CI step may have written to it.
+    // Append to the file, because earlier commands of a CI step may have written to it.
     std::ofstream file(common.summary, std::ios::app);
     if (file << to_markdown(document) << std::endl) return;
     summary_failed = true;

@@ -7,15 +7,16 @@
 
 namespace assize::scenarios {
 
-/// Returns whether to colour standard output, according to `--color`. The default is colour on
-/// terminals, unless NO_COLOR is set or TERM is dumb.
+/// Returns whether standard output should be coloured, according to `--color`. By default, a
+/// terminal gets colour unless NO_COLOR is set or TERM is "dumb".
 reports::Color color_for(const CommonOptions& common);
 
-/// Prints the result of a command as text, unless --json or --quiet is given. With --summary, it
-/// also appends the result to that file as Markdown. A command therefore calls it in every case.
+/// Prints the result of a command as text, unless --json or --quiet is given. With --summary, also
+/// appends the result to the summary file as Markdown. A command must therefore call this function
+/// even with --json or --quiet.
 void print_document(const reports::Document& document, const CommonOptions& common);
 
-/// Returns true if the file of --summary could not be written. The error has been printed.
+/// Returns true if writing the --summary file failed. The error has already been printed.
 bool has_summary_failed();
 
 /// Prints a JSON document to standard output.

@@ -16,7 +16,7 @@ ExitCode print_error(ExitCode code, std::string_view why);
 /// Calls print_error() once for each line of `whys`.
 ExitCode print_error_lines(ExitCode code, std::string_view whys);
 
-/// Returns an error message unless `value` is one of the choices of the option.
+/// Returns an error message if `value` is not one of `choices`, and std::nullopt otherwise.
 std::optional<std::string> check_choice(std::string_view option, const std::string& value,
                                         const std::vector<std::string>& choices);
 

@@ -14,10 +14,11 @@ namespace {
 constexpr std::int64_t kSecond = 1'000'000'000;
 constexpr std::int64_t kBarEvery = kSecond / 5;
 constexpr std::int64_t kPlainEvery = 10 * kSecond;
-/// Number of calls for each look at the clock, which is slower than a call.
+/// show() reads the clock only once in this many calls, because reading the clock is slow.
 constexpr int kCallsPerLook = 16;
 
-/// Bypasses `stderr`, which would escape these control characters (safe_streams.h).
+/// Writes to the file descriptor directly, because the `stderr` stream would escape these control
+/// characters (see safe_streams.h).
 void erase_progress_line() {
     constexpr std::string_view kErase = "\r\x1b[K";
     [[maybe_unused]] const auto written = ::write(STDERR_FILENO, kErase.data(), kErase.size());

@@ -9,8 +9,8 @@
 
 namespace assize::scenarios {
 
-/// Shows progress on standard error: a line that is updated on a terminal, or else a new line from
-/// time to time. Shows nothing in the first second.
+/// Shows progress on standard error. On a terminal, one line is updated in place. Otherwise, a new
+/// line is printed periodically. Nothing is shown during the first second.
 class ProgressLine {
 public:
     /// Requires: `common` outlives this object.
@@ -20,7 +20,8 @@ public:
     ProgressLine(const ProgressLine&) = delete;
     ProgressLine& operator=(const ProgressLine&) = delete;
 
-    /// Called as often as possible. Calls `how_far` only if the progress is printed.
+    /// Prints the progress if an update is due. Call this method often. It calls `how_far` only
+    /// when it prints.
     void show(const std::function<std::string()>& how_far);
 
 private:

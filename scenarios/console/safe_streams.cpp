@@ -40,7 +40,7 @@ ssize_t write_escaped(void* cookie, const char* bytes, std::size_t size) {
 
 std::FILE* open_safe_stream(SafeStream& stream) {
     std::FILE* file = fopencookie(&stream, "w", {nullptr, write_escaped, nullptr, nullptr});
-    // The end of a buffer could split a character or a colour.
+    // Disable buffering, because a flush could split a UTF-8 character or a colour sequence.
     std::setvbuf(file, nullptr, _IONBF, 0);
     return file;
 }
@@ -68,7 +68,7 @@ std::string with_controls_escaped(std::string_view text, reports::Color color) {
 }
 
 void install_safe_streams() {
-    // The GNU C library documents that these are variables which a program can set.
+    // The GNU C library documents that a program may assign to `stdout` and `stderr`.
     stdout = open_safe_stream(safe_output);
     stderr = open_safe_stream(safe_errors);
 }

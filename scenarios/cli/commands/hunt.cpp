@@ -40,7 +40,7 @@ void add_hunt(Command& command) {
     add("--speed", options.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
         "N");
     add_set(command, options.settings);
-    // The default swarm takes only a few keys.
+    // The help of --set needs its own example, because the default swarm accepts only a few keys.
     command.parser->get_option("--set")->description(
         "Override a value, such as phases.faults=20s; may be repeated");
     add_broker_config(command, options.broker_config);

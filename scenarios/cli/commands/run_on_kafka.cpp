@@ -3,7 +3,8 @@
 
 namespace assize::scenarios {
 
-// The program of the first verdict does not link this file (docs/adr/0020).
+// The small program assize_run, which only runs simulations, does not link this file (see
+// docs/adr/0020).
 void add_run(Command& command) {
     add_run_with(command, prepare_real_run);
 }

@@ -21,7 +21,7 @@ namespace {
 
 using namespace sim::literals;
 
-/// Stands for the loading of classes, the collection of garbage, and a busy machine.
+/// Delays messages to imitate class loading, garbage collection and a busy machine.
 class JvmDelays final : public sim::Rule {
 public:
     explicit JvmDelays(int slowness) : slowness_(slowness) {}
@@ -53,7 +53,7 @@ void slow_down_nodes(Plan& plan) {
     }
 }
 
-/// Returns the refusals that no change of a trigger avoids.
+/// Returns the reasons why the plan cannot run on real Kafka even if its triggers are replaced.
 std::vector<FileError> lasting_refusals(Plan plan, std::string_view path) {
     for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
     return real::refusals_of(plan, path);
@@ -63,11 +63,13 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
     const RunResult whole = run(plan);
     if (whole.lacks_verdict()) return sim::Failure(whole.errors.front().what);
     auto anomaly = anomaly_of(whole.verdict, rehearse(plan, 0).verdict, caveat);
-    // Some bugs need no fault, so only a lack of progress that nothing promises can be trivial.
+    // An anomaly is trivial if the plan causes it without any fault. Some real bugs need no fault
+    // either, so we test this only for a stall that violates no guarantee of Kafka.
     if (!anomaly || anomaly->stalled.empty() || anomaly->not_promised.empty()) return anomaly;
     Plan calm = plan;
     calm.faults.clear();
-    // The plan may lack a topic now that other parts of it name.
+    // Without its faults, the plan may be invalid, because a fault may have created a topic that
+    // other parts of the plan name.
     if (!read_plan(to_toml(calm), "") || !shows(*anomaly, rehearse(calm, 0).verdict))
         return anomaly;
     return sim::Failure("the plan itself causes " + to_words(*anomaly) +
@@ -75,7 +77,7 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
                         anomaly->not_promised);
 }
 
-/// Returns the plans to choose from, the shortest first.
+/// Returns the candidates for the adapted plan, sorted by duration with the shortest first.
 std::vector<ChangedPlan> candidates_for(Plan plan) {
     plan.expect.clear();
     plan.expected_caveats.clear();
@@ -91,7 +93,8 @@ std::vector<ChangedPlan> candidates_for(Plan plan) {
     return all;
 }
 
-/// Returns the number of rehearsals that show the anomaly; none if it is not above `to_beat`.
+/// Returns the number of rehearsals that show the anomaly. Returns std::nullopt if that number is
+/// not greater than `to_beat`.
 std::optional<int> times_shown(const Plan& plan, const Anomaly& anomaly, int to_beat) {
     int possible = kRehearsals;
     for (int number = 0; number < kRehearsals && possible > to_beat; ++number) {
@@ -101,8 +104,9 @@ std::optional<int> times_shown(const Plan& plan, const Anomaly& anomaly, int to_
     return possible > to_beat ? std::optional(possible) : std::nullopt;
 }
 
-/// Returns the indexes of the faults. A control run says the most if it differs least, so the
-/// mildest fault comes first, and of equal ones the last.
+/// Returns the indexes of the faults, with the mildest fault first. Among equally mild faults, the
+/// last fault comes first. We prefer to omit a mild fault, because a control run is most
+/// informative when it differs least from the original plan.
 std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
     using enum model::FaultArea;
     const auto weight = [&](std::size_t index) {
@@ -120,7 +124,7 @@ std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
 Control control_without(const Plan& plan, std::size_t index) {
     Control control{plan, index, fault_lines_of(plan).at(index)};
     control.plan.faults.erase(control.plan.faults.begin() + static_cast<std::ptrdiff_t>(index));
-    // The missing fault can leave others without an effect.
+    // Without the omitted fault, other faults may have no effect, so make them optional.
     for (FaultPlan& fault : control.plan.faults) fault.optional = true;
     return control;
 }
@@ -128,7 +132,8 @@ Control control_without(const Plan& plan, std::size_t index) {
 enum class ControlRuns : std::uint8_t { kUnfit, kBreakOtherPromises, kHold };
 
 ControlRuns try_control(const Plan& plan, const Anomaly& anomaly) {
-    // The plan may lack a topic now that other parts of it name.
+    // The plan may be invalid, because the omitted fault may have created a topic that other parts
+    // of the plan name.
     if (!read_plan(to_toml(plan), "")) return ControlRuns::kUnfit;
     ControlRuns runs = ControlRuns::kHold;
     for (int number = 0; number < kRehearsals; ++number) {

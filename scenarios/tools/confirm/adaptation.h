@@ -14,30 +14,37 @@
 
 namespace assize::scenarios::confirm {
 
-/// The number of rehearsals by which a plan is judged.
+/// The number of rehearsals (see rehearse()) that are used to evaluate a plan.
 inline constexpr int kRehearsals = 10;
 
-/// Runs a plan in the model, and checks it without the events inside its nodes. Rehearsal 0 has
-/// the events of an ordinary run. Each other one has its own seed, and nodes that are slow like
-/// JVMs: to start, at the first request of each API, and now and then at any message. The higher
-/// the number, the busier is their machine.
+/// Runs a plan in the simulator as a rehearsal for a run on real Kafka. The checkers do not see the
+/// internal events of the nodes.
+///
+/// Rehearsal 0 has the same events as an ordinary run. Every other rehearsal has its own seed, and
+/// its nodes are slow like JVMs. They start slowly, they delay the first request of each API, and
+/// they delay other messages at random. A higher `number` simulates a busier machine.
 /// Requires: no other simulation exists in this thread.
 RunResult rehearse(Plan plan, int number);
 
-/// The plan without its decisive fault, in which the model never shows the anomaly.
+/// The plan for the control run. It omits the fault that causes the anomaly, so the model never
+/// shows the anomaly with this plan.
 struct Control {
     Plan plan;
-    std::size_t fault;    // Index of that fault in Adaptation::plan.
-    std::string without;  // The fault in one line: `at = "3s", crash = "broker-1", for = "1s"`.
+    std::size_t fault;  // The index of the omitted fault in Adaptation::plan.
+    /// The omitted fault in one line, such as `at = "3s", crash = "broker-1", for = "1s"`.
+    std::string without;
 };
 
-/// A plan that real processes can be given. Neither plan has expectations.
+/// A plan that was adapted to run on real processes. The adapted plan and its control plan have no
+/// expectations.
 struct Adaptation {
     Anomaly anomaly;
     Plan plan;
-    std::vector<std::string> changes;  // A sentence for each; empty if the plan is unchanged.
-    int shown = 0;                     // The rehearsals of `plan` that show the anomaly.
-    /// None if the plan has no fault, or if the anomaly needs no single one.
+    /// One sentence for each change. Empty if the plan is unchanged.
+    std::vector<std::string> changes;
+    int shown = 0;  // The number of rehearsals of `plan` that show the anomaly.
+    /// Empty if the plan has no fault, or if removing any single fault does not prevent the
+    /// anomaly.
     std::optional<Control> control = std::nullopt;
 };
 
@@ -45,12 +52,15 @@ struct Adaptation {
 struct Obstacle {
     enum class Kind : bool { kRefused, kNothingToSee };
     Kind kind;
-    std::vector<FileError> reasons;  // Not empty.
+    std::vector<FileError> reasons;  // Never empty.
 };
 
-/// Finds the anomaly of a plan, makes its triggers visible, stretches its times for JVMs, and finds
-/// the control plan. Runs the model some 20 to 300 times; the result depends only on the arguments.
-/// `path` is the file of the plan. An empty `caveat` stands for the first that the plan expects.
+/// Adapts a plan to real Kafka. Finds the anomaly of the plan, replaces the triggers that real
+/// nodes do not show, lengthens the plan's times to suit JVMs, and finds the control plan. This
+/// takes about 20 to 300 simulated runs. The result depends only on the arguments.
+///
+/// `path` is the file of the plan. If `caveat` is empty, the first caveat that the plan expects is
+/// used.
 /// Requires: no other simulation exists in this thread.
 sim::Result<Adaptation, Obstacle> adapt(const Plan& plan, std::string_view path,
                                         std::string_view caveat = {});

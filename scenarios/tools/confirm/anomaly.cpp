@@ -36,7 +36,8 @@ std::set<std::string> stalled_in(const checkers::Verdict& verdict) {
     return properties;
 }
 
-/// Returns the kinds of violations that a run is about, by property.
+/// Returns the kinds of violations that make up the anomaly, keyed by the name of the guarantee.
+/// See anomaly_of() for how they are chosen.
 std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdict& whole,
                                                            std::string_view caveat) {
     const auto is_promised = [](const PropertyVerdict& each) {
@@ -60,8 +61,9 @@ std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdi
     return finding;
 }
 
-/// Returns true if clients see a finding as that symptom. A consumer that waits for a transaction
-/// which is open only at the leader looks the same to them as one that waits for any other.
+/// Returns true if `finding` appears to clients as `symptom`. There is one special case: clients
+/// cannot distinguish a transaction that is open only at the leader from any other open
+/// transaction. In both cases, they only see that a consumer waits.
 bool is_symptom_of(const Symptom& symptom,
                    const std::map<std::string, std::vector<std::string>>& finding) {
     if (symptom.property == to_string(checkers::Property::kTransactionsClose) &&
@@ -71,12 +73,13 @@ bool is_symptom_of(const Symptom& symptom,
     return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
 }
 
-/// Adds the facts that only the ordinary verdict has, since it knows the causes.
+/// Completes `anomaly` with information from the ordinary verdict, which is the only verdict that
+/// knows the causes of violations.
 Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
                   const checkers::Verdict& of_clients,
                   const std::map<std::string, std::vector<std::string>>& finding) {
     const PropertyVerdict* tried = nullptr;
-    std::map<std::string_view, std::vector<std::string>> others;  // By reason.
+    std::map<std::string_view, std::vector<std::string>> others;  // Keyed by reason.
     for (const PropertyVerdict& each : whole.properties) {
         if (!each.has_violation()) continue;
         const auto is_its = [&](const Symptom& symptom) {

@@ -37,13 +37,13 @@
 namespace assize::scenarios::confirm {
 namespace {
 
-/// One call of `assize run`, in a process of its own.
+/// One invocation of `assize run` in a child process.
 struct ChildRun {
     std::filesystem::path folder;        // The value of --out.
-    std::vector<std::string> arguments;  // The plan, and further options.
+    std::vector<std::string> arguments;  // The plan file and any other options.
 };
 
-/// The time in which an interrupted run can remove the data of its nodes. Then it is killed.
+/// The time that an interrupted run gets to remove the data of its nodes before it is killed.
 constexpr sim::Duration kTimeToEnd = sim::Duration::milliseconds(1500);
 
 sim::Result<void, std::string> start_child(ChildPool& pool, std::size_t job, const ChildRun& run) {
@@ -56,9 +56,9 @@ sim::Result<void, std::string> start_child(ChildPool& pool, std::size_t job, con
         .map_error([](const std::string& why) { return "cannot start assize run: " + why; });
 }
 
-/// Starts the runs in their order, and calls `on_end` with the exit status of each as it ends.
-/// After an interrupt it ends those that still run, without a call.
-/// Fails: if a folder cannot be made, or a process cannot be started.
+/// Starts the runs in order. When a run ends, calls `on_end` with its exit status. After an
+/// interrupt, terminates the remaining runs and does not call `on_end` for them.
+/// Fails: a folder cannot be created, or a process cannot be started.
 sim::Result<void, std::string> run_children(
     const std::vector<ChildRun>& runs, ChildPool& pool, const CommonOptions& common,
     const std::function<void(const ChildRun&, int status)>& on_end) {
@@ -77,21 +77,22 @@ sim::Result<void, std::string> run_children(
         });
         const auto ended = pool.take();
         if (!ended) continue;
-        progress.reset();  // `on_end` prints.
+        progress.reset();  // Remove the progress line, because `on_end` prints.
         on_end(runs[ended->job], *ended->exit_status);
     }
     pool.terminate(kTimeToEnd);
     return {};
 }
 
-/// The processor time in which a JVM starts a node.
+/// The CPU time that a JVM needs to start a node.
 constexpr sim::Duration kStartOfJvm = sim::Duration::seconds(3);
 
 std::string attempt_name(int number) {
     return fmt::format("attempt-{}", number);
 }
 
-/// Prints progress to standard error at once, because the next attempt can take minutes.
+/// Prints a progress message to standard error immediately, because the next attempt can take
+/// minutes.
 void say(const CommonOptions& common, const std::string& text) {
     if (!common.quiet)
         fmt::print(stderr, "{}", reports::to_text({reports::Tone::kUnsure, "", text}));
@@ -121,7 +122,8 @@ void say_if_real_run(const std::string& folder, const CommonOptions& common) {
             run ? violations_in_words(run->summary.verdict, "it violated") : "it had no verdict"));
 }
 
-/// Returns a value of --on that is valid in any folder. Requires: `on` is valid.
+/// Returns the value of --on with its path made absolute, so that it works in any folder.
+/// Requires: `on` is valid.
 std::string absolute_target(const std::string& on) {
     real::KafkaChoice choice = *real::parse_kafka_choice(on);
     if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
@@ -134,7 +136,7 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
         return sim::Failure(needs_plan_of_hunt(choice.path));
     const bool is_name = !std::filesystem::exists(choice.path, ignored) &&
                          choice.path.find_first_of("./") == std::string::npos;
-    // The names of scenarios have underscores, and the ids of caveats have hyphens.
+    // Scenario names use underscores and caveat ids use hyphens, so a hyphen indicates a caveat.
     const std::string caveat =
         is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
     if (!caveat.empty()) {
@@ -151,7 +153,8 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
     });
 }
 
-/// Removes the files of an earlier confirmation, which would look like new ones, but no others.
+/// Writes the plans. First removes the files of an earlier confirmation, because they would look
+/// like new results. Other files in the folder are kept.
 sim::Result<void, std::string> write_plans(const Confirmation& all) {
     std::error_code error;
     const auto remove = [&](std::string_view name) {
@@ -190,7 +193,8 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
                            {all.folder / kControlPlanFile, "--on", all.on}};
     if (all.adaptation.control) runs.push_back(control);
     const Plan& plan = all.adaptation.plan;
-    // Restarts count too: beside the starts of other attempts, one has taken 40 s instead of 3.
+    // Restarts count as JVM starts too. We have seen a restart take 40 s instead of 3 s while other
+    // attempts were starting.
     const std::int64_t jvms = std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers +
                               std::ranges::count_if(plan.faults, restarts_node);
     ChildPool pool(options.jobs, kStartOfJvm * jvms / number_of_cores());

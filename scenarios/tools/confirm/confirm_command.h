@@ -11,7 +11,8 @@ inline constexpr int kAttemptsMost = 1000;
 
 /// The options of `assize confirm`.
 struct ConfirmOptions : PlanOptions {
-    std::string on = {};  // Empty: the release that the model follows.
+    /// The value of --on. If empty, the Kafka release that the model follows is used.
+    std::string on = {};
     int attempts = 5;
     int jobs = 1;
 };

@@ -37,7 +37,7 @@ nlohmann::ordered_json json_of_kafka_run(const KafkaRun& real_run) {
 using reports::Document;
 using reports::Tone;
 
-/// Returns the summary of a run with only the guarantees that the anomaly violates.
+/// Returns the summary of a run, reduced to the guarantees that the anomaly violates.
 reports::RunSummary narrowed_summary(const Confirmation& all, const SavedRun& run) {
     reports::RunSummary summary = run.summary;
     summary.verdict = narrowed(summary.verdict, all.adaptation.anomaly);
@@ -50,7 +50,8 @@ sim::Result<void, std::string> draw_side(const Confirmation& all, const SavedRun
                             to_svg(reports::story_picture(narrowed_summary(all, run), run.log)));
 }
 
-/// Adds the violation of a run, its steps, and its picture. Returns the start of the faults.
+/// Adds the violation of a run, the steps that led to it, and the run's picture to `page`. Returns
+/// the time at which the faults started.
 std::int64_t add_side(Document& page, const Confirmation& all, const SavedRun& run,
                       const char* picture) {
     const reports::RunSummary summary = narrowed_summary(all, run);
@@ -115,7 +116,7 @@ void write_runs(Document& page, const Confirmation& all) {
     page.paragraph(clocks);
 }
 
-/// Returns the plan without its defaults, and with only the first rows of each long list.
+/// Returns the plan as TOML, without default values. Long lists are cut after their first rows.
 std::string short_plan(const Plan& plan) {
     constexpr int kRowsMost = 8;
     std::istringstream lines(to_toml(plan, Defaults::kOmitted));
@@ -160,7 +161,7 @@ void write_setup(Document& page, const Confirmation& all) {
 }  // namespace
 
 void Confirmation::add_attempt(KafkaRun attempt) {
-    // The events of a run take much memory.
+    // Keep only the most informative run, because the events of a run take a lot of memory.
     for (KafkaRun& earlier : attempts) {
         if (earlier.run && attempt.run)
             (attempt.ending < earlier.ending ? earlier : attempt).run.reset();

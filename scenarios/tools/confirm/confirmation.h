@@ -17,39 +17,43 @@ namespace assize::scenarios::confirm {
 
 inline constexpr const char* kControlPlanFile = "control.toml";
 
-/// All that `assize confirm` has found so far.
+/// The results that `assize confirm` has collected so far.
 struct Confirmation {
-    std::string command;  // As the user can repeat it.
-    std::string on;       // "kafka:4.4.0"
+    std::string command;  // The command line that repeats this confirmation.
+    std::string on;       // The value of --on, such as "kafka:4.4.0".
     std::filesystem::path folder;
     Adaptation adaptation;
     real::Distribution kafka;
     SavedRun model = {};  // The simulated run of the adapted plan.
-    /// In the order in which they ended. Only example() keeps its KafkaRun::run.
+    /// The attempts, in the order in which they ended. Only the attempt that example() returns
+    /// keeps its KafkaRun::run.
     std::vector<KafkaRun> attempts = {};
-    std::optional<KafkaRun> control = {};  // None until it has ended.
+    std::optional<KafkaRun> control = {};  // Empty until the control run has ended.
 
     void add_attempt(KafkaRun attempt);
-    /// Returns the attempt that tells a reader most; null if none has written a verdict.
+    /// Returns the most informative attempt. Returns null if no attempt has written a verdict.
     const KafkaRun* example() const;
     std::ptrdiff_t count(KafkaRun::Ending ending) const;
-    /// Returns "confirmed", "not confirmed", or "undecided" if no attempt has a verdict.
+    /// Returns "confirmed" or "not confirmed". Returns "undecided" if no attempt has a verdict.
     std::string_view result() const;
     bool is_control_affected() const {
         return control && control->ending == KafkaRun::Ending::kShown;
     }
 
-    /// Returns "Kafka 4.4.0 showed the anomaly in 3 of 5 attempts", and the attempts that say
-    /// nothing.
+    /// Returns a text such as "Kafka 4.4.0 showed the anomaly in 3 of 5 attempts". The text also
+    /// mentions the attempts that were inconclusive.
     std::string attempts_in_words() const;
-    /// Returns the reason why the anomaly is no bug of Kafka; empty if it breaks a promise.
+    /// Returns the reason why the anomaly is not a Kafka bug. Returns an empty string if the
+    /// anomaly violates a guarantee that Kafka gives.
     std::string promise_in_words() const;
-    /// Returns the result of the control run, or why there is none.
+    /// Returns the result of the control run, or the reason why there is no control run.
     std::string control_in_words() const;
-    /// Returns the caveat that causes the anomaly on the model, or null unless it has `cause_in`.
+    /// Returns the caveat that causes the anomaly in the model. Returns null if there is no such
+    /// caveat, or if the caveat has no `cause_in`.
     const checkers::CaveatInfo* cause() const;
     bool needs_java_client() const { return cause() && !cause()->client_does.empty(); }
-    /// Returns the part of the cause for which real nodes with modelled clients are no evidence.
+    /// Describes the part of the cause that the attempts cannot confirm, because they use real
+    /// nodes but simulated clients.
     std::string clients_in_words() const;
     /// Returns the text of confirm.json.
     std::string json() const;
@@ -60,14 +64,15 @@ inline constexpr const char* kKafkaPicture = "kafka.svg";
 inline constexpr const char* kReportFiles[] = {"confirm.json", "confirm.html", "README.md",
                                                kModelPicture, kKafkaPicture};
 
-/// Returns the result of a run on Kafka for a reader: "Anomaly shown: record 5 was written twice."
+/// Describes the result of a run on Kafka, such as "Anomaly shown: record 5 was written twice."
 std::string result_in_words(const KafkaRun& real_run);
 
-/// Returns the result of a confirmation, for a reader who knows Kafka but not Assize.
+/// Returns the report of a confirmation. It is written for a reader who knows Kafka but not Assize.
 reports::Document confirm_document(const Confirmation& confirmation);
 
-/// Writes the document as README.md and confirm.html, its two pictures, and last confirm.json.
-/// Fails: with the file and the error of the system.
+/// Writes the report as README.md and confirm.html, and writes its two pictures. confirm.json is
+/// written last.
+/// Fails: a file cannot be written. The message has the file name and the system error.
 sim::Result<void, std::string> write_report(const Confirmation& confirmation);
 
 }  // namespace assize::scenarios::confirm

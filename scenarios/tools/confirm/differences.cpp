@@ -19,19 +19,22 @@ constexpr std::string_view kKindsWithErrors[] = {
     "call_failed",           "offset_commit_ended", "operator_answered", "producer_batch_retried",
     "producer_batch_failed", "producer_failed",     "transaction_ended"};
 
-/// The leaders of a partition, or the errors of a client.
+/// The successive leaders of a partition, or the successive errors of a client.
 struct ValueSequence {
     std::vector<std::string> values;
-    std::vector<sim::Duration> times;  // Of each value, from the start of the faults.
+    // The time of each value, measured from the start of the faults.
+    std::vector<sim::Duration> times;
 };
 
-/// Returns the error that a client got in an event; empty for all other events.
+/// Returns the error that a client received in the event. Returns an empty string if the event has
+/// no client error.
 std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
     if (std::ranges::count(kKindsWithErrors, log.kind_of(index)) == 0) return {};
     return log.text(index, "error").value_or("");
 }
 
-/// Returns the sequences of a run by their titles: "leaders of orders-0", "errors of producer-1".
+/// Returns the sequences of a run, keyed by titles such as "leaders of orders-0" and "errors of
+/// producer-1".
 std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) {
     const sim::Instant start = start_of_faults(log).value_or(sim::Instant::origin());
     std::map<std::string, ValueSequence> sequences;
@@ -59,10 +62,11 @@ std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) 
     return sequences;
 }
 
-/// Returns the number of values with which both sequences begin.
+/// Returns the length of the common prefix of the two sequences.
 std::size_t common_length(const std::string& title, const std::vector<std::string>& one,
                           const std::vector<std::string>& other) {
-    // Kafka places replicas at random, so a leader is known by the place of its first term.
+    // Kafka places replicas at random, so broker ids cannot be compared. Instead, we identify a
+    // leader by the position at which it first appears in the sequence.
     const auto identity = [&](const std::vector<std::string>& values, std::size_t place) {
         if (!title.starts_with(kLeadersOf) || values[place] == "none") return values[place];
         return std::to_string(std::ranges::find(values, values[place]) - values.begin());
@@ -75,7 +79,7 @@ std::size_t common_length(const std::string& title, const std::vector<std::strin
     return length;
 }
 
-/// Returns the values around a place: "..., 1, none, 2".
+/// Formats the values around the index `place`, such as "..., 1, none, 2".
 std::string values_around(const std::vector<std::string>& values, std::size_t place) {
     if (values.empty()) return "none";
     const std::size_t begin = place - std::min<std::size_t>(place, 4);
@@ -95,7 +99,8 @@ std::vector<std::string> differences(const reports::EventLog& model,
     std::multimap<sim::Duration, std::string> by_time;
     for (const auto& [title, one] : of_model) {
         const ValueSequence& other = of_real[title];
-        // The internal topics of the two targets need not have the same partitions.
+        // Skip a partition that only one run has, because the internal topics may have different
+        // partitions in the model and in Kafka.
         if (title.starts_with(kLeadersOf) && (one.values.empty() || other.values.empty())) continue;
         const std::size_t same = common_length(title, one.values, other.values);
         if (same == std::max(one.values.size(), other.values.size())) continue;

@@ -17,7 +17,7 @@ bool is_of(const Anomaly& anomaly, const std::string& property) {
     return std::ranges::count(anomaly.symptoms, property, &Symptom::property) > 0;
 }
 
-/// Returns the error messages of a child, without the name of the program.
+/// Returns the error messages that a child process printed, without the prefix "assize: ".
 std::vector<std::string> errors_of_child(const std::filesystem::path& out) {
     constexpr std::string_view kHead = "assize: ";
     std::vector<std::string> errors;
@@ -28,8 +28,9 @@ std::vector<std::string> errors_of_child(const std::filesystem::path& out) {
     return errors;
 }
 
-/// Returns a sentence for each fault that hit nothing, unless it does so on the model, too. That is
-/// an error of the run, or a note if the fault is optional (FaultDriver::errors() and idle()).
+/// Returns one sentence for each fault that had no effect, unless the fault also has no effect in
+/// the model. A run reports such a fault as an error, or as a note if the fault is optional (see
+/// FaultDriver::errors() and FaultDriver::idle()).
 std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, const SavedRun& run,
                                         const SavedRun* model) {
     std::vector<std::string> idle;
@@ -49,7 +50,8 @@ std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, 
     return idle;
 }
 
-/// Also adds the notes that only the real run has, such as that the machine was overloaded.
+/// Adds the differences between the two runs to `hints`. Also adds the notes that only the real run
+/// has, such as a note that the machine was overloaded.
 void add_comparison(std::vector<std::string>& hints, const SavedRun& model, const SavedRun& run) {
     for (std::string& each : differences(model.log, run.log)) hints.push_back(std::move(each));
     for (const std::string& note : run.summary.notes) {

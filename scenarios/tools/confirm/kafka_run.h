@@ -12,44 +12,51 @@
 
 namespace assize::scenarios::confirm {
 
-/// One run on a real Kafka: an attempt, or the control run.
+/// One run on real Kafka. It is either an attempt or the control run.
 struct KafkaRun {
-    /// The run that tells a reader most comes first.
+    /// How the run ended. The values are ordered from the most informative to the least
+    /// informative.
     enum class Ending : std::uint8_t {
-        kShown,      // It has the anomaly.
-        kMissed,     // It does not, although each fault had an effect that has one on the model.
-        kIdle,       // It does not, but a fault hit nothing.
-        kNoVerdict,  // It has no verdict, or none on the guarantees that the anomaly violates.
+        kShown,  // The run showed the anomaly.
+        /// The run did not show the anomaly, although every fault that has an effect in the model
+        /// also had an effect in this run.
+        kMissed,
+        kIdle,  // The run did not show the anomaly, but one of its faults had no effect.
+        /// The run has no verdict, or did not decide the guarantees that the anomaly violates.
+        kNoVerdict,
     };
-    std::string name;  // Of its folder: "attempt-1".
+    std::string name;  // The name of the run's folder, such as "attempt-1".
     Ending ending = Ending::kNoVerdict;
-    std::string summary = {};             // The first case of the anomaly, or why it is missing.
-    std::vector<std::string> hints = {};  // The ways in which it differs from the model's run.
-    std::string folder = {};              // Of the run, from the folder of the confirmation.
-    std::optional<SavedRun> run = {};     // None if it wrote no verdict.
+    /// The first occurrence of the anomaly, or the reason why the anomaly did not occur.
+    std::string summary = {};
+    std::vector<std::string> hints = {};  // The differences between this run and the simulated run.
+    std::string folder = {};  // The run's folder, relative to the folder of the confirmation.
+    std::optional<SavedRun> run = {};  // Empty if the run wrote no verdict.
 
-    /// Returns "shown", "missed", "idle" or "no-verdict". A control run that missed has "held", or
-    /// "other-violation" if it breaks another promise.
+    /// Returns "shown", "missed", "idle" or "no-verdict". For a control run, "missed" is replaced
+    /// by "held", or by "other-violation" if the run violated another guarantee.
     std::string_view outcome() const;
 };
 
 inline constexpr const char* kControlName = "control";
 
-/// The file in the folder of each run with all that the run printed.
+/// The file in each run's folder that contains the output of the run.
 inline constexpr const char* kOutputFile = "output.txt";
 
-/// Returns the verdict with only the guarantees of the anomaly, if it violates one; else all of it.
+/// Returns the verdict reduced to the guarantees of the anomaly. If the verdict violates none of
+/// these guarantees, returns the verdict unchanged.
 checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly);
 
-/// Returns the violated property that a reader has to see first; null if there is none.
+/// Returns the violated guarantee that a report should show first, or null if none is violated.
 const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdict);
 
-/// Returns "no guarantee is violated", or `head` and ": order.key (...)".
+/// Returns `head` followed by the list of violations, such as "other violations: order.key (...)".
+/// Returns "no guarantee is violated" if there are no violations.
 std::string violations_in_words(const checkers::Verdict& verdict,
                                 std::string_view head = "other violations");
 
-/// Reads the folder of a run that has ended. `model` is the simulated run of the same plan,
-/// for hints; null for the control run.
+/// Reads the folder of a finished run, and classifies the result. `model` is the simulated run of
+/// the same plan, which is used to produce hints. Pass null for the control run.
 KafkaRun judge_kafka_run(const std::filesystem::path& out, int status, const Anomaly& anomaly,
                          const SavedRun* model);
 

@@ -23,21 +23,21 @@ namespace {
 
 using namespace sim::literals;
 
-/// An older message is hardly the cause of an event.
+/// A message that is older than this is unlikely to be the cause of an event.
 constexpr sim::Duration kMessageAgeMost = 100_ms;
 
 sim::Duration rounded_up(sim::Duration time, sim::Duration unit) {
     return (time + unit - 1_ns) / unit * unit;
 }
 
-/// Two ways to name the moment at which a fault began.
+/// The moment at which a fault started, expressed both as a time and as a message.
 struct FaultMoment {
-    sim::Duration at = 0_s;  // Since the start of the faults phase.
+    sim::Duration at = 0_s;  // Measured from the start of the faults phase.
     std::optional<AtEvent> after_message;
 };
-using FaultMoments = std::map<std::size_t, FaultMoment>;  // By index in Plan::faults.
+using FaultMoments = std::map<std::size_t, FaultMoment>;  // Keyed by the index in Plan::faults.
 
-/// Finds the moments of the faults that begin at certain kinds of events.
+/// Records when faults start, for the faults that are triggered by the given kinds of events.
 class MomentFinder final : public sim::TraceSubscriber {
 public:
     MomentFinder(sim::Trace& trace, const std::set<std::string, std::less<>>& kinds,
@@ -66,7 +66,7 @@ private:
         sim::Instant at;
     };
 
-    /// Leaves out Fetch and the like: a real node has another number of them.
+    /// Ignores routine messages such as Fetch, because their count differs on a real node.
     void on_message(const sim::Event& event, const auto& message) {
         if (event.about.changed == sim::Changed::kNo) return;
         EventPattern pattern{.event = std::string(event.kind.name),
@@ -93,7 +93,8 @@ private:
     std::optional<sim::Instant> phase_began_;
     std::map<std::string, std::uint64_t> counts_;
     std::map<sim::ProcessId, SeenMessage> last_messages_;
-    std::map<sim::EventId, SeenMessage> messages_before_;  // Before each event of `kinds_`.
+    // The last message before each event whose kind is in `kinds_`.
+    std::map<sim::EventId, SeenMessage> messages_before_;
 };
 
 bool has_hidden_trigger(const FaultPlan& fault) {
@@ -115,7 +116,7 @@ FaultMoments moments_of_hidden_triggers(const Plan& plan) {
     return moments;
 }
 
-/// Replaces the trigger of a fault, and returns that in words.
+/// Replaces the trigger of a fault, and returns a description of the change.
 std::string replace_trigger(FaultPlan& fault, const FaultMoment& moment, Substitute substitute) {
     const AtEvent hidden = std::get<AtEvent>(fault.begins);
     if (real::is_visible(hidden.when)) {
@@ -138,10 +139,11 @@ using sim::Duration;
 constexpr Duration kLongerWarmUp = 4_s;
 constexpr Duration kGapBetweenFaults = 1_s;
 constexpr std::int64_t kTimeFactor = 3;
-/// Larger settings stand for "never".
+/// Timeouts of this size or larger mean "never", so they are not multiplied.
 constexpr std::int64_t kTimeoutMsMost = 300'000;
 
-/// Maps a time since the start of the warm-up to a later one, and keeps the order of times.
+/// A function that maps a time to a later time, and preserves the order of times. Times are
+/// measured from the start of the warm-up.
 using TimeMap = std::function<Duration(Duration)>;
 
 Duration& start_of(FaultPlan& fault) {
@@ -149,7 +151,8 @@ Duration& start_of(FaultPlan& fault) {
     return time ? time->at : std::get<AtEvent>(fault.begins).since;
 }
 
-/// The spans of a fault with a trigger are taken to begin at its earliest time.
+/// Moves the start of a fault and adjusts its durations. If an event triggers the fault, we assume
+/// that the durations start at the earliest time at which the trigger can fire.
 void move_fault(FaultPlan& fault, const TimeMap& in_phase) {
     const Duration start = start_of(fault);
     const auto move_span = [&](Duration& span) { span = in_phase(start + span) - in_phase(start); };
@@ -186,7 +189,8 @@ void move_times(Plan& plan, const TimeMap& moved) {
     }
 }
 
-/// Postpones all that follows each of the times, which count from the start of the faults phase.
+/// Inserts a gap of `length` after each time in `after`, which postpones everything that follows.
+/// The times are measured from the start of the faults phase.
 void insert_gaps(Plan& plan, const std::set<Duration>& after, Duration length) {
     const Duration zero = plan.phases.warm_up;
     move_times(plan, [&](Duration at) {
@@ -203,7 +207,7 @@ void multiply_timeouts(model::config::Settings& settings) {
     }
 }
 
-// --- The changes. Each returns itself in words.
+// --- The changes. Each function changes the plan and returns a description of the change.
 
 std::string multiply_times(Plan& plan) {
     move_times(plan, [](Duration at) { return at * kTimeFactor; });
@@ -306,7 +310,7 @@ std::vector<ChangedPlan> stretchings_of(ChangedPlan original) {
             fmt::format("the cluster has {} more to recover", scenarios::to_words(kJvmStartMost)));
     }
     using Change = std::string (*)(Plan&);
-    // A plan gets at most one change of each line.
+    // Each inner list contains alternatives. A plan gets at most one change from each list.
     const std::vector<std::vector<Change>> choices{{multiply_times},
                                                    {lengthen_warm_up},
                                                    {separate_faults},

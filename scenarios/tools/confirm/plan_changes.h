@@ -7,33 +7,41 @@
 
 namespace assize::scenarios::confirm {
 
-/// A plan that was derived from another one.
+/// A plan that was derived from another plan.
 struct ChangedPlan {
     Plan plan;
-    std::vector<std::string> changes = {};  // A sentence for each.
+    std::vector<std::string> changes = {};  // One sentence for each change.
 };
 
-/// The event at which a fault begins in place of one that real nodes do not show.
+/// The replacement for a fault's trigger, if the trigger is an event that real nodes do not show.
 enum class Substitute : bool {
-    kMessage,  // The last message of that node before it; its time if there is none.
+    /// Use the node's last message before the event. If there is no such message, use the time of
+    /// the event.
+    kMessage,
     kTime,
 };
 
-/// Returns the plan with only such triggers as real::is_visible() accepts. Runs the model once if
-/// it has others. A fault that never began in that run is left out.
+/// Returns the plan in which every trigger that real::is_visible() rejects is replaced. If there
+/// are such triggers, the model is run once to find the replacements. A fault that never started in
+/// that run is removed.
 /// Requires: no other simulation exists in this thread.
 ChangedPlan with_visible_triggers(const Plan& plan, Substitute substitute = Substitute::kMessage);
 
-/// Returns true if the fault ends a JVM, so that another one has to start.
+/// Returns true if the fault ends a JVM, so that a new JVM has to start.
 bool restarts_node(FaultPlan fault);
 
-/// Returns the plan with each combination of the changes that can make room for the times of JVMs:
-/// all times and timeouts multiplied, a longer warm-up, gaps between close faults, and a gap after
-/// each restart or an earlier restart. The first result has none of these.
-/// If a node restarts, all have more time for healing.
+/// Returns variants of the plan that allow for the slowness of JVMs. There is one variant for each
+/// combination of these changes:
+/// - All times and timeouts are multiplied.
+/// - The warm-up is longer.
+/// - Gaps are inserted between faults that are close together.
+/// - A gap is inserted after each restart, or the restart happens earlier.
+///
+/// The first variant has none of these changes. If a node restarts, all variants have more time for
+/// healing.
 std::vector<ChangedPlan> stretchings_of(ChangedPlan original);
 
-/// The range of the time from the start of a JVM until its node opens its ports.
+/// The minimum and the maximum time from the start of a JVM until its node opens its ports.
 inline constexpr sim::Duration kJvmStartLeast = sim::Duration::seconds(3);
 inline constexpr sim::Duration kJvmStartMost = sim::Duration::seconds(8);
 

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Returns a member without quotes, and "none" for null.
+/// Returns a member of a JSON object as text, without quotes. Returns "none" if the member is null.
 std::string member_text(const nlohmann::ordered_json& object, const char* name) {
     const auto& value = object.at(name);
     if (value.is_string()) return reports::on_one_line(value.get<std::string>());

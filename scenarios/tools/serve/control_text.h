@@ -5,11 +5,12 @@
 
 namespace assize::scenarios {
 
-// The replies of docs/control.md as the lines of `assize ctl`. They throw if a member is missing.
+// These functions format the responses of the HTTP API (docs/control.md) as the output of `assize
+// ctl`. They throw an exception if a JSON member is missing.
 
 std::string cluster_text(const nlohmann::ordered_json& cluster);
 std::string fault_line(const nlohmann::ordered_json& fault);
-/// Leaves out the faults that are over.
+/// Returns one line for each fault that has not ended.
 std::string fault_lines(const nlohmann::ordered_json& faults);
 std::string healing_text(const nlohmann::ordered_json& faults);
 std::string verdict_so_far_text(const nlohmann::ordered_json& verdict);

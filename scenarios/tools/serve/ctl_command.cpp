@@ -19,7 +19,7 @@
 namespace assize::scenarios {
 namespace {
 
-/// A request, and the function that turns its reply into text.
+/// An HTTP request, and the function that formats its response as text.
 struct CtlRequest {
     std::string method;
     std::string path;
@@ -27,10 +27,12 @@ struct CtlRequest {
     http::Json body = http::Json::object();
 };
 
-/// Reads a table, an array or a quoted text as in a scenario file, or as JSON. All else is a text.
+/// Parses a value from the command line. A table, an array or a quoted string is parsed as JSON or
+/// as TOML. Any other text becomes a plain string.
 sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     if (text.find_first_of("{[\"") != 0) return http::Json(text);
-    // The session refuses less than this depth, and writing a value is recursive.
+    // Limit the depth, because writing a value is recursive. The session has a lower limit, so it
+    // rejects such a value anyway.
     const auto is_shallow = [](int depth, auto, const auto&) { return depth < 32; };
     if (http::Json::accept(text)) return http::Json::parse(text, is_shallow);
     try {
@@ -43,9 +45,9 @@ sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     }
 }
 
-/// Returns the table of an action from its short form, such as `slow_link broker-1 by=50ms`. A
-/// plain value belongs to the first key of the action's example. The other side of a fault of the
-/// network is every other host, unless `to` is given.
+/// Expands the short form of an action, such as `slow_link broker-1 by=50ms`, to its full table. A
+/// plain value is assigned to the first key in the action's example. For a network fault, the other
+/// side consists of all other hosts, unless `to` is given.
 sim::Result<http::Json, std::string> ctl_table_of(const FaultKind& kind, http::Json value,
                                                   const std::vector<std::string>& keys) {
     const std::size_t brace = kind.example.find("{ ");
@@ -77,7 +79,8 @@ sim::Result<CtlRequest, std::string> ctl_action_of(CtlOptions options) {
     if (options.verb == "restart") {
         if (!options.value)
             return sim::Failure(std::string("restart needs a target, such as broker-1"));
-        // A shutdown that takes longer than the fault is completed before the new start.
+        // A restart is a short shutdown fault. If the shutdown takes longer than the fault lasts,
+        // the shutdown still completes before the node starts again.
         options.verb = fault::ShutDown::kKind.name;
         if (!options.lasts) options.lasts = "1s";
     }
@@ -113,7 +116,8 @@ sim::Result<CtlRequest, std::string> ctl_request_of(const CtlOptions& options) {
         return sim::Failure(
             fmt::format("{} is '{}'; expected a duration such as 5s or 250ms", name, *time));
     }
-    // With a value, `reset` is the fault that resets connections.
+    // `reset` without a value resets the cluster. With a value, it is the fault that resets
+    // connections.
     const bool is_reset = verb == "reset" && !options.value;
     if (!is_reset && verb != "status" && verb != "verdict" && verb != "heal" && verb != "wait")
         return ctl_action_of(options);
@@ -148,8 +152,9 @@ ExitCode print_refusal(int status, const http::Json& error) {
     return print_error(status < 500 ? ExitCode::kBadInput : ExitCode::kInternal, why);
 }
 
-/// Returns a new fault once the cluster has answered its operator, or as it is after the timeout of
-/// a wait. A paused cluster answers nothing.
+/// Waits until the cluster has responded to the operator action of a new fault, and returns the
+/// updated fault. If the wait times out, returns the fault in its current state. Does not wait if
+/// the cluster is paused, because a paused cluster never responds.
 http::Json answered_fault(const http::Json& fault, http::Client& client) {
     if (fault.at("awaits_answer") == false) return fault;
     const auto clock = client.send("GET", "/api/clock");
@@ -160,7 +165,7 @@ http::Json answered_fault(const http::Json& fault, http::Client& client) {
     return now && now->status == 200 ? http::Json::parse(now->body) : fault;
 }
 
-/// Throws if the reply has another form than the route's.
+/// Prints a response. Throws an exception if the response does not have the route's format.
 ExitCode print_reply(const CtlRequest& request, const http::Reply& reply, http::Client& client,
                      const CommonOptions& common) {
     http::Json json = http::Json::parse(reply.body);

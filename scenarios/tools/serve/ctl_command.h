@@ -13,7 +13,7 @@ namespace assize::scenarios {
 struct CtlOptions {
     std::string verb;
     std::optional<std::string> value;
-    std::vector<std::string> keys;  // The words "KEY=VALUE" after the value.
+    std::vector<std::string> keys;  // The "KEY=VALUE" arguments that follow the value.
     std::optional<std::string> lasts;
     std::optional<std::string> when;
     std::optional<std::string> timeout;

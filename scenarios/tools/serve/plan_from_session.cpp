@@ -19,7 +19,8 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr sim::Duration kShortestFault = sim::Duration::microseconds(1);
-/// A plan can have no fault at the very end of its phase.
+/// The margin that is added to the faults phase, because a fault cannot start exactly at the end of
+/// the phase.
 constexpr sim::Duration kLastMoment = sim::Duration::milliseconds(1);
 
 ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients& clients) {
@@ -49,7 +50,7 @@ ProducerPlan simulated_producer(const ObservedProducer& real, const RealClients&
     return plan;
 }
 
-/// Returns true if a fault selects the clients with that client.id.
+/// Returns true if the fault selects the clients whose client.id is `id`.
 bool names_client_id(FaultPlan& fault, const std::string& id) {
     const auto* message = std::get_if<fault::Message>(&fault.action);
     if (message && message->client_id == id) return true;
@@ -83,7 +84,8 @@ void add_simulated_clients(Plan& plan, const RealClients& clients) {
     }
 }
 
-/// Gives a topic the replicas that it had in the session, since faults may name their brokers.
+/// Gives a topic the replica assignment that it had in the session, because faults may name those
+/// brokers.
 void place_as_in_session(TopicPlan& topic, const RealClients& clients) {
     constexpr std::int32_t kPartitionsInOneRequest = 5'000;
     const TopicPlan* real = clients.topic_as_created(topic.name);
@@ -124,7 +126,7 @@ bool is_client_target(const Target& target) {
            !target.starts_with("controller") && !target.starts_with("zookeeper");
 }
 
-/// Makes a fault of one client a fault of all, as it was in the session.
+/// Changes a fault that targets one client to target all clients, as the fault did in the session.
 template <class Action>
 void aim_at_all_clients(Action& action) {
     [[maybe_unused]] const auto widen = [](std::vector<Target>& targets) {
@@ -137,7 +139,9 @@ void aim_at_all_clients(Action& action) {
     if constexpr (requires { action.groups; }) std::ranges::for_each(action.groups, widen);
 }
 
-/// Returns a fault that began in the session, for a phase of faults that begins at `origin`.
+/// Returns the plan of a fault with the timing that the fault had in the session. `origin` is the
+/// start of the faults phase.
+/// Requires: the fault started in the session.
 FaultPlan as_in_session(const FaultStatus& status, sim::Instant origin) {
     FaultPlan fault = status.plan;
     if (auto* event = std::get_if<AtEvent>(&fault.begins)) {
@@ -152,8 +156,8 @@ FaultPlan as_in_session(const FaultStatus& status, sim::Instant origin) {
     return fault;
 }
 
-/// Shortens the warm-up to `warm_up`, and ends the sends with the session. The clients of the plan
-/// keep their times.
+/// Shortens the warm-up to `warm_up`, and makes the producers stop when the session ended. The
+/// plan's clients still start and stop at the same absolute times.
 void fit_phases(Plan& plan, sim::Duration warm_up, sim::Duration length) {
     const sim::Duration shift = std::exchange(plan.phases.warm_up, warm_up) - warm_up;
     plan.phases.faults = std::max(length - warm_up, sim::Duration::zero()) + kLastMoment;
@@ -181,7 +185,8 @@ bool is_valid_in(const Scenario& scenario, FaultPlan fault) {
     return read_fault(fault_json(fault), scenario, none).has_value();
 }
 
-/// Replaces the names that only the session knows. Returns false if that is not possible.
+/// Changes `fault` so that it is valid in `scenario`, by replacing the names that existed only in
+/// the session. Returns false if that is not possible.
 bool adapt_to(const Scenario& scenario, FaultPlan& fault, const FaultStatus& status,
               sim::Instant origin) {
     if (is_valid_in(scenario, fault)) return true;

@@ -10,13 +10,15 @@ namespace assize::scenarios::serve {
 
 struct StandalonePlan {
     Plan plan;
-    std::vector<std::string> notes = {};  // About the faults that it lacks.
+    std::vector<std::string> notes = {};  // Notes about the faults that were left out of the plan.
 };
 
-/// Returns a plan in which simulated clients send records at the times of the real ones, with the
-/// same partitions, keys and sizes, and read the same topics. It has the faults that began in the
-/// session, also those that were added, and another trace.
-/// Requires: `clients` have a run of `served` or had one, and Recorder::has_send_lists().
+/// Converts a session to a plan that needs no real clients. Simulated producers send records at the
+/// same times as the real producers did, with the same partitions, keys and sizes. Simulated
+/// consumers read the same topics. The plan has all faults that started in the session, including
+/// faults that the user added. Its trace differs from the session's trace.
+/// Requires: `clients` belongs to a current or finished run of `served`, and
+/// Recorder::has_send_lists() is true.
 StandalonePlan standalone_plan(const Plan& served, const RealClients& clients);
 
 }  // namespace assize::scenarios::serve

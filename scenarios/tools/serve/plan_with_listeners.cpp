@@ -78,7 +78,7 @@ std::optional<model::broker::BrokerListener> external_listener(
 }
 
 sim::Duration boot_time_of(Plan plan) {
-    plan.app.reset();  // Otherwise run() refuses it without real clients.
+    plan.app.reset();  // run() rejects a plan that has an application but no real clients.
     struct FirstPhase final : sim::TraceSubscriber {
         FirstPhase(sim::Trace& of, std::optional<sim::Duration>& found) : trace(of), began(found) {
             trace.subscribe(*this);

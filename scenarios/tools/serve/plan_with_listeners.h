@@ -10,22 +10,27 @@
 
 namespace assize::scenarios::serve {
 
-/// Returns the plan without the sends of its clients. The clients stay, because faults can name
-/// them and their groups. With has_traffic() the sends stay, too.
+/// Returns the plan without the sends of its clients. The clients are kept, because faults can name
+/// them and their groups. If has_traffic() is true, the sends are kept too.
 Plan without_workload(Plan plan);
 
-/// Returns the plan with a listener EXTERNAL on each broker, advertised as in `header`, with the
-/// security of the clients' listener. A broker that has one in its own settings keeps it. If the
-/// settings of the cluster have one, the simulated clients need it, and the new one is SERVED.
-/// Fails: with a description, if the header or the new listeners do not fit the cluster.
+/// Returns the plan with a listener named EXTERNAL on each broker. The listener advertises the
+/// address in `header`, and has the same security as the listener of the simulated clients.
+///
+/// A broker that already defines EXTERNAL in its own settings keeps that listener. If the
+/// cluster-wide settings define EXTERNAL, the simulated clients need that listener, so the new
+/// listener is named SERVED.
+/// Fails: the header or the new listeners do not fit the cluster.
 sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& header);
 
-/// Returns the listener of a broker that leads to its real port, or none.
+/// Returns the listener that is connected to the broker's real port, or std::nullopt if the broker
+/// has no such listener.
 std::optional<model::broker::BrokerListener> external_listener(
     const model::config::BrokerConfig& broker);
 
-/// Returns the virtual time from the start of a run until its cluster is ready for clients, by
-/// running it that far; zero if it never is. Requires: no other simulation exists in this thread.
+/// Returns the virtual time that the cluster needs to become ready for clients, or zero if it never
+/// becomes ready. Measures this time by running the plan up to that point.
+/// Requires: no other simulation exists in this thread.
 sim::Duration boot_time_of(Plan plan);
 
 /// Returns "host:port", with brackets around an IPv6 address.

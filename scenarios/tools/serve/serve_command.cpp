@@ -27,7 +27,7 @@ namespace {
 
 constexpr int kPortMax = 65'535;
 
-/// The scenario of `assize serve` without one.
+/// The scenario that `assize serve` uses if the user gives no scenario.
 constexpr std::string_view kQuietCluster = R"(title = "A cluster for development"
 [cluster]
 brokers = 3
@@ -38,7 +38,7 @@ controllers = 1
 latency = "20us"
 )";
 
-/// The clients of --traffic without a scenario.
+/// The simulated clients that --traffic adds if the user gives no scenario.
 constexpr std::string_view kQuietTraffic = R"([[topic]]
 name = "orders"
 partitions = 3
@@ -106,12 +106,14 @@ sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice, const ServeOp
     return plan;
 }
 
-/// Adds the defaults of --security to a plan that was read with its protocol.
+/// Applies the defaults of --security. The plan must already have the protocol that --security
+/// names.
 sim::Result<Plan, LoadError> with_security_defaults(Plan plan) {
     SecurityPlan& security = plan.security;
     const SecurityPlan in_keys = completed({}, plan.cluster);
     if (in_keys.protocol != SecurityProtocol::kPlaintext) {
-        // The table would replace the user's listeners, and with them their keys.
+        // The user's settings already define a secure listener. Disable the [security] table,
+        // because it would replace the user's listeners and their keys.
         if (std::exchange(security.protocol, SecurityProtocol::kPlaintext) == in_keys.protocol)
             return plan;
         return sim::Failure(LoadError{
@@ -123,7 +125,8 @@ sim::Result<Plan, LoadError> with_security_defaults(Plan plan) {
         security.client_certificates = false;
     }
     if (!security.clients().has_sasl() || plan.cluster.zookeepers > 0) return plan;
-    // The first is that of the made-up settings; the others serve an application's own.
+    // Offer all mechanisms. The generated client settings use the first mechanism. The others are
+    // for applications that bring their own settings.
     std::string offered(to_string(security.mechanism));
     for (const Mechanism each :
          {Mechanism::kPlain, Mechanism::kScramSha256, Mechanism::kScramSha512}) {
@@ -179,7 +182,8 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
     return all;
 }
 
-/// Prepares the security of the session before a port is open, and warns if it has none.
+/// Prepares the security of the session before any port is opened. Prints a warning if other
+/// machines could connect without authentication.
 sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, Secrets secrets,
                                                              const ServeOptions& options) {
     const auto brokers = std::ranges::count_if(plan.cluster.nodes, &model::NodeConfig::is_broker);
@@ -198,7 +202,8 @@ sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, S
     return made;
 }
 
-/// Returns "server.properties:7: " if the error begins with a key that comes from that file.
+/// Returns a location such as "server.properties:7: " if the error message starts with a key that
+/// was set in the broker's configuration file. Returns an empty string otherwise.
 std::string place_of(const std::string& error, const Plan& plan, const PlanChoice& choice) {
     const std::string key = error.substr(0, error.find(':'));
     const auto sets_it = [&](const std::string& each) { return each.find(key) != each.npos; };

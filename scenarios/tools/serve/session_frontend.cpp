@@ -26,9 +26,10 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The real time after which a command without a request gets a warning.
+/// A warning is printed if the command has sent no request after this much real time.
 constexpr sim::Duration kSilenceOfCommand = sim::Duration::seconds(30);
-/// The application gets its timeout to stop, but at most the default of Kubernetes.
+/// The application has as long as its timeout to stop, but no longer than this limit. The limit is
+/// the default grace period of Kubernetes.
 constexpr sim::Duration kLongestGrace = sim::Duration::seconds(30);
 
 std::string_view words_of_end(model::AppEnd end) {
@@ -109,7 +110,8 @@ void SessionFrontend::publish_control() {
     const std::string page = fmt::format("{}/#token={}", options_.url, options_.token);
     if (options_.command.empty())
         say(fmt::format("ASSIZE_URL={}\nASSIZE_TOKEN={}", options_.url, options_.token));
-    // The output of a session with a command is often kept, as in the log of a CI job.
+    // With a command, print the token only to a terminal. Other output is often stored, for example
+    // in the log of a CI job.
     const bool shows_token =
         options_.command.empty() || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
     say("The live page: " +
@@ -134,12 +136,13 @@ void SessionFrontend::on_event(const sim::Event& event) {
     }
     if (const auto* end = event.as<model::AppEnded>())
         say_now(fmt::format("The application {}", words_of_end(end->reason)));
-    // The gateway has subscribed earlier, so it has already seen this event.
+    // The gateway subscribed before this object, so rejected() already includes this event.
     if (event.as<model::RequestRefused>()) {
         for (const std::string& each : clients_->rejected().in_words())
             on_refused("rejected: " + each);
     }
-    // A failure of real TLS has no port; the sockets have told it with more detail.
+    // Skip failures of real TLS, which have port 0. Sockets has already reported them in more
+    // detail.
     const auto* failed = event.as<model::LoginFailed>();
     if (failed && failed->peer_port != sim::Port(0)) {
         on_refused(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,
@@ -156,7 +159,7 @@ void SessionFrontend::on_event(const sim::Event& event) {
 void SessionFrontend::on_refused(const std::string& line) {
     constexpr std::size_t kLinesMax = 100;
     constexpr std::size_t kLineBytesMax = 200;
-    // Clients choose the names in it.
+    // Shorten and sanitize the line, because it contains names that clients chose.
     std::string shown = line.substr(0, kLineBytesMax);
     std::ranges::replace_if(
         shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
@@ -248,13 +251,14 @@ void SessionFrontend::note_interruption() {
 bool SessionFrontend::is_asked_to_end(sim::Duration elapsed) const {
     pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
     if (options_.ends_with_input && ::poll(&input, 1, 0) > 0) return true;
-    // An application is judged by its report, which is on the same disk as the recording.
+    // End the session if the recording cannot be written. The application's report file is on the
+    // same disk, and the application cannot be judged without that file.
     if (file_error_ && app_) return true;
     return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() ||
            (options_.length && elapsed >= *options_.length);
 }
 
-/// Writes at once, so that a crash of the program can be replayed.
+/// Writes and flushes immediately, so that the session can be replayed even if Assize crashes.
 void SessionFrontend::write(const std::vector<std::byte>& bytes) {
     if (file_error_) return;
     if (file_.write(reinterpret_cast<const char*>(bytes.data()), std::ssize(bytes)).flush()) return;

@@ -27,18 +27,21 @@ namespace assize::scenarios {
 
 struct SessionFrontendOptions {
     std::string bootstrap_servers;
-    std::string zookeeper_connect;  // Empty in KRaft.
-    std::string client_config;      // A folder; empty without security.
-    std::string url;                // Of the HTTP API.
+    std::string zookeeper_connect;  // Empty in KRaft mode.
+    /// The folder with the client configuration. Empty if the session has no security.
+    std::string client_config;
+    std::string url;  // The URL of the HTTP API.
     std::string token;
     bool opens_page;
-    std::vector<std::string> command;     // Empty: the user starts the clients.
-    std::optional<sim::Duration> length;  // Real time.
-    bool ends_with_input;                 // When standard input is a pipe without a writer.
+    /// The user's command. Empty if the user starts the clients separately.
+    std::vector<std::string> command;
+    std::optional<sim::Duration> length;  // The maximum length of the session, in real time.
+    /// If true, the session ends when standard input is a pipe whose writer has closed it.
+    bool ends_with_input;
 };
 
-/// The user's side of a session of `assize serve`: prints the address and the faults, runs the
-/// command, writes the recording, and decides when the session is over.
+/// The user-facing part of an `assize serve` session. It prints the address and the faults, runs
+/// the user's command, writes the recording, and decides when the session ends.
 class SessionFrontend final : public sim::TraceSubscriber {
 public:
     /// Requires: this object outlives all runs of the session.
@@ -47,9 +50,10 @@ public:
 
     ~SessionFrontend() override;
 
-    /// Begins the recording of the next cluster.
+    /// Starts the recording of the next cluster.
     void open(const std::filesystem::path& file, const serve::SessionHeader& header);
-    // For LiveSourceOptions. The command starts with the first cluster.
+    // The following methods are the callbacks of LiveSourceOptions. on_ready() starts the user's
+    // command when the first cluster is ready.
     void on_ready(const serve::RealClients& clients, const serve::LiveSource& source);
     std::vector<serve::Input> poll();
     void on_turn();
@@ -63,7 +67,7 @@ public:
 
     /// Prints a line for the user, unless the output is quiet.
     void say(std::string_view line) const;
-    /// Prints why a client was refused, once for each text, and at most 100 texts.
+    /// Prints why a client was rejected. Each distinct text is printed once, up to 100 texts.
     void on_refused(const std::string& line);
     bool has_refused() const { return !refusals_.empty(); }
     void on_event(const sim::Event& event) override;
@@ -90,20 +94,22 @@ private:
 
     const SessionFrontendOptions options_;
     const CommonOptions& common_;
-    std::optional<Stopwatch> clock_;  // Since the first cluster was ready.
+    std::optional<Stopwatch> clock_;  // Started when the first cluster became ready.
     std::filesystem::path path_;
     std::ofstream file_;
     std::optional<std::string> file_error_;
     std::set<std::string> refusals_;
-    std::map<std::int64_t, std::string> active_faults_;  // Their words, by number.
-    PrivateFolder page_link_;                            // For the browser.
-    const serve::RealClients* clients_ = nullptr;        // Of the current cluster.
+    /// The descriptions of the active faults, keyed by fault number.
+    std::map<std::int64_t, std::string> active_faults_;
+    PrivateFolder page_link_;  // The folder with the link that opens the live page in the browser.
+    const serve::RealClients* clients_ = nullptr;  // The clients of the current cluster.
     std::filesystem::path app_folder_;
     std::optional<serve::ReportFile> report_;
-    ChildProcess child_;                      // The command, if the plan has no application.
-    std::optional<serve::AppProcesses> app_;  // Else its copies.
+    ChildProcess child_;  // The command, if the plan has no application.
+    /// The copies of the command, if the plan has an application.
+    std::optional<serve::AppProcesses> app_;
     std::optional<serve::AppWatch> watch_;
-    bool has_warned_ = false;  // That the command has sent no request.
+    bool has_warned_ = false;  // True once we have warned that the command has sent no request.
     bool was_interrupted_ = false;
     std::optional<serve::CommandFailure> command_failure_;
     std::optional<sim::Duration> stopping_since_;

@@ -37,7 +37,7 @@ namespace {
 /// The parts of `assize serve` that outlive a reset.
 class SessionLoop {
 public:
-    /// `plan` is that of the files, and `served` the same with its listeners.
+    /// `plan` is the plan from the user's files. `served` is the same plan after with_listeners().
     SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
                 serve::SocketSecurity security, PrivateFolder config, const ServeOptions& options,
                 const CommonOptions& common);
@@ -45,7 +45,9 @@ public:
     ExitCode serve_all();
 
 private:
-    /// Fails: with an exit code, after a message, if the cluster has no verdict.
+    /// Serves one cluster, and returns the exit code of its verdict.
+    /// Fails: the cluster has no verdict. A message has been printed, and the error is the exit
+    /// code.
     sim::Result<ExitCode, ExitCode> serve_cluster();
     sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
     serve::SocketSecurity with_messages(serve::SocketSecurity security);
@@ -61,12 +63,13 @@ private:
     const ServeOptions& options_;
     const CommonOptions& common_;
     const std::string path_ = options_.path.empty() ? "serve" : options_.path;
-    std::string plan_text_;  // Of the current cluster.
-    /// Passes in almost no real time, so the clocks have to begin earlier by as much.
+    std::string plan_text_;  // The plan of the current cluster, as TOML.
+    /// The virtual time that the cluster needs to boot. Booting takes almost no real time, so the
+    /// simulated clocks must start this much earlier to show the real date afterwards.
     const sim::Duration boot_time_ = serve::boot_time_of(served_);
     serve::SessionHeader header_;
     PrivateFolder client_config_;
-    /// Keeps a signal that arrives between two clusters.
+    /// Catches a signal that arrives between the runs of two clusters.
     std::optional<InterruptGuard> interrupt_guard_;
     SessionFrontend session_;
     serve::Mailbox mailbox_;
@@ -75,9 +78,9 @@ private:
     serve::LiveReport live_report_{
         [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); },
         [this](checkers::Verdict& verdict) { clients_->rejected().add_to(verdict); }};
-    std::string reproduce_;                      // Of the current cluster.
-    std::optional<serve::RealClients> clients_;  // Of the current cluster.
-    std::int64_t requests_ = 0;                  // To all clusters.
+    std::string reproduce_;                      // The command that replays the current cluster.
+    std::optional<serve::RealClients> clients_;  // The clients of the current cluster.
+    std::int64_t requests_ = 0;                  // The total number of requests to all clusters.
     std::optional<http::Server> server_;
 };
 
@@ -148,7 +151,7 @@ ExitCode SessionLoop::serve_all() {
 
 sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     StepTimer phases(common_.verbose);
-    // The port keeps the folders of simultaneous sessions apart.
+    // The name includes the port, so that simultaneous sessions use different folders.
     std::string name =
         fmt::format("{}-port{}", run_name(plan_.scenario, plan_.seed), header_.ports.front());
     if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
@@ -156,7 +159,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
     plan_text_ = to_toml(plan_);
     auto written = folder->write(kPlanFile, plan_text_);
-    // If this session is killed, the link must not lead to the verdict of an earlier one.
+    // Update the `latest` link now, so that it does not point to an older verdict if this session
+    // is killed.
     if (written && steering_.resets() == 0) written = folder->become_latest();
     if (!written && !is_out_of_space(*folder->error()))
         return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
@@ -196,14 +200,14 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     return report(*folder, live_run, phases);
 }
 
-/// Adds what only the session knows to the verdict of a cluster.
+/// Adjusts the verdict of a cluster with information that only the session has.
 void SessionLoop::amend(RunResult& result) {
     checkers::Verdict& verdict = result.verdict;
     requests_ += clients_->requests();
     const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
     const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
-    // The clusters before, between and after the tests of a session were not meant to test
-    // anything.
+    // An unused cluster before, between or after the tests of a session was not meant to test
+    // anything, so ignore its expectations.
     if (!is_of_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
         std::erase_if(result.errors,
                       [](auto& each) { return each.kind == RunError::Kind::kIdleFault; });
@@ -212,14 +216,16 @@ void SessionLoop::amend(RunResult& result) {
         verdict.unknowns.clear();
     }
     if (is_of_test) expect_as_test_states(verdict);
-    // A test has assertions of its own, and often no scenario file to add a check to.
+    // Do not report missing checks for a test. A test has its own assertions, and often has no
+    // scenario file to which a check could be added.
     if (is_of_test && !plan_.app) verdict.missing_checks.clear();
     if (source_.is_resetting() || options_.command.empty()) return;
     if (session_.was_interrupted()) verdict.unknowns.emplace_back("the session was interrupted");
     if (!has_run()) verdict.unknowns.push_back(options_.command.front() + " sent no request");
 }
 
-/// Adds an expectation about the loss of records, also to the plan, so that a replay agrees.
+/// Adds the test's expectation about lost records to the verdict. Also adds the expectation to the
+/// plan, so that a replay has the same result.
 void SessionLoop::expect_as_test_states(checkers::Verdict& verdict) {
     const bool expects_loss =
         steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
@@ -237,7 +243,8 @@ void SessionLoop::expect_as_test_states(checkers::Verdict& verdict) {
     verdict.expectations.push_back({about->name, plan.expect[about->name]});
 }
 
-/// Names the test as the source of an expectation that expect_as_test_states() has added.
+/// Rewords the report to say that the test, and not the scenario, is the source of an expectation
+/// that expect_as_test_states() has added.
 std::string SessionLoop::page_for_test(std::string page) const {
     constexpr std::string_view kOfScenario = "the scenario expects";
     if (plan_text_ == to_toml(plan_)) return page;
@@ -250,7 +257,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
                                                     StepTimer& phases) {
     RunResult& result = live_run.result;
     if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
-        // Unlike a simulation alone, this session has used the stores.
+        // Remove the notes that say that the keystore settings have no effect. Unlike a pure
+        // simulation, this session has used the stores.
         const std::string_view unread =
             *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
         std::erase_if(result.notes,
@@ -263,7 +271,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
             behind / sim::Duration::seconds(1)));
     }
     if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
-    // The page has room only for the first notes. That of a limit stays in front.
+    // Put the command's failure near the front, because the report shows only the first notes. A
+    // note about a limit stays first.
     if (const auto& failure = session_.command_failure()) {
         result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
     }
@@ -275,7 +284,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     }
     reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
     if (session_.was_interrupted()) summary.completed = false;
-    // The status of COMMAND can replace the exit code of the verdict: see with_command().
+    // Omit the exit code, because the status of COMMAND can replace it. See with_command().
     if (session_.command_failure() || (!options_.command.empty() && !has_run()))
         summary.exit_code.reset();
     const std::vector<FaultStatus> faults = clients_->faults();
@@ -286,12 +295,13 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     if (!result.file_errors.empty())
         print_error(ExitCode::kCannotWrite, result.file_errors.front());
     const ExitCode judged = exit_code_of(result);
-    if (summary.folder.empty()) summary.reproduce.clear();  // Nothing was saved to replay.
+    // Nothing was saved, so no replay is possible.
+    if (summary.folder.empty()) summary.reproduce.clear();
     if (!source_.is_resetting()) {
         print_report(summary, live_run, common_);
         return judged;
     }
-    // Standard output has one JSON document: that of the last cluster.
+    // With --json, print only the last cluster, because the output must be one JSON document.
     if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
     const auto code = static_cast<int>(judged);
     session_.say(fmt::format("The cluster was reset. Its run is in {} (exit code {}).",
@@ -306,13 +316,15 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     return judged;
 }
 
-/// Returns the exit code of a session whose verdicts have the exit code `judged`.
+/// Returns the exit code of the session, which combines the result of the user's command with
+/// `judged`, the exit code of the verdicts.
 ExitCode SessionLoop::with_command(ExitCode judged) const {
     if (const auto& failure = session_.command_failure(); failure && failure->exit_status != 0) {
         const auto status = static_cast<ExitCode>(failure->exit_status);
         return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
     }
-    // Faults alone do not count: a test whose Kafka client never connected must not pass.
+    // Faults alone do not count as activity, because a test whose Kafka client never connected must
+    // not pass.
     if (judged == ExitCode::kViolated || options_.command.empty() || has_run()) return judged;
     return print_error(
         ExitCode::kNothingRan,

@@ -29,10 +29,10 @@ struct ServeOptions : PlanOptions {
     std::optional<std::string> security = std::nullopt;
     bool traffic = false;
     std::vector<std::string> command = {};
-    Limits limits = {};  // Of each cluster.
+    Limits limits = {};  // The limits apply to each cluster separately.
 };
 
-/// The open ports of all brokers and ZooKeeper servers, and that of the HTTP API.
+/// The open ports of all brokers, all ZooKeeper servers and the HTTP API.
 struct ServedPorts {
     serve::SessionHeader header;
     std::vector<serve::ListeningPort> ports = {};
@@ -43,16 +43,17 @@ struct ServedPorts {
     std::string token = {};
 };
 
-/// Carries out `assize serve`: reads the plan, opens the ports, and calls serve_session().
+/// Runs `assize serve`. Reads the plan, opens the ports, and calls serve_session().
 ExitCode run_serve(ServeOptions options, const CommonOptions& common);
 
-/// Reads the plan of a session; with an empty path, that of the default cluster. Fails: as
-/// load_plan().
+/// Reads the plan of a session. If the path is empty, returns the plan of the default cluster.
+/// Fails: the errors are the same as for load_plan().
 sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOptions& options,
                                               Secrets& secrets);
 
-/// Serves a cluster of the plan, and after each reset a new one, until the session is over. Each is
-/// a run with its own folder and verdict. Returns the worst of their exit codes.
+/// Serves a cluster for the plan until the session ends. Each reset replaces the cluster with a new
+/// cluster. Each cluster is a separate run with its own folder and verdict. Returns the worst exit
+/// code of these runs.
 ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
                        const ServeOptions& options, const CommonOptions& common);
 

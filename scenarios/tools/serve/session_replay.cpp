@@ -25,8 +25,8 @@ std::string beside_plan(const std::string& plan_path, std::string_view file) {
     return std::filesystem::path(plan_path).replace_filename(file).string();
 }
 
-/// Reads all inputs once, so that a damaged session is refused before it runs. Returns true if it
-/// has an end.
+/// Reads all inputs once, so that a corrupt session is rejected before it runs. Returns true if the
+/// recording includes the end of the session.
 sim::Result<bool, std::string> verify_session(std::ifstream& file, const std::string& plan_path) {
     if (!file) return sim::Failure(std::string(std::strerror(errno)));
     serve::SessionReader session(file);

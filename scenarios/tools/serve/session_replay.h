@@ -7,17 +7,19 @@
 
 namespace assize::scenarios {
 
-/// Returns true if this is the plan.toml of a run with real clients.
+/// Returns true if `plan_path` is the plan.toml of a run with real clients.
 bool has_session(const std::string& plan_path);
 
-/// Returns the error of commands that change a plan, which a session does not survive.
+/// Returns the error for using a recorded session with a command that changes the plan. A session
+/// cannot be replayed with a changed plan.
 LoadError needs_standalone_plan(const std::string& plan_path);
-/// Returns the error of a command that cannot run a plan with [app].
+/// Returns the error for using a plan that has [app] with a command that cannot run applications.
 LoadError needs_command(const std::string& path);
 
-/// Runs a plan with the session beside it. If `as_plan` is not empty, also writes a plan that
-/// needs no session to that file, and prints whether it fails in the same way.
-/// Fails: kBadInput for a damaged session; kCannotWrite and kNothingRan for `as_plan`.
+/// Replays the session that is stored next to the plan. If `as_plan` is not empty, also writes a
+/// standalone plan to that file, and prints whether the standalone plan fails in the same way.
+/// Fails: the code is kBadInput if the session file is corrupt. It is kCannotWrite or kNothingRan
+/// if `as_plan` cannot be produced.
 sim::Result<LiveRun, LoadError> replay_session(const Plan& plan, const std::string& plan_path,
                                                const std::string& as_plan, LiveOptions options,
                                                const CommonOptions& common);

@@ -5,7 +5,8 @@
 
 namespace assize::scenarios {
 
-/// Declares the command `run`. With a null `prepare` it has the same help, but rejects --on.
+/// Declares the command `run`. If `prepare` is null, the command has the same help but rejects
+/// --on.
 void add_run_with(Command& command, PrepareRealRun* prepare);
 
 }  // namespace assize::scenarios

@@ -16,7 +16,7 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-/// Removes the last word of a text, with the space before it, and returns it.
+/// Removes the last word and the space before it from `text`. Returns the word.
 std::string_view take_last_word(std::string_view& text) {
     const std::size_t space = text.rfind(' ');
     const std::string_view word = text.substr(space + 1);
@@ -35,7 +35,7 @@ std::string target_of(const DeliveryPlan& delivery) {
     return delivery.to ? *delivery.to : *delivery.group + " " + *delivery.from;
 }
 
-/// Adds the topics for which a producer had more records than it has begun to send.
+/// Adds to `topics` each topic for which the producer has records that it never started to send.
 void add_partly_fed(const ProducerPlan& producer, const checkers::state::Sends& sends,
                     std::set<std::string>& topics) {
     using checkers::state::kNoNumber;
@@ -47,7 +47,8 @@ void add_partly_fed(const ProducerPlan& producer, const checkers::state::Sends& 
     }
     for (; rest.peek(); rest.pop()) {
         topics.insert(rest.peek()->topic);
-        if (producer.rule) break;  // It has one topic, and can be long.
+        // A rule has only one topic, and it can generate very many records.
+        if (producer.rule) break;
     }
 }
 
@@ -114,7 +115,8 @@ void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
     if (const IdentityPlan* plan = identity_plan_of(topic)) {
         if (is_simulated) identify(send, identity_in(record, *plan));
     } else if (!is_simulated && !history_.accepted().empty()) {
-        // The scenario does not say in which part of a record the accepted IDs are.
+        // The scenario does not say whether the accepted IDs are in the key or in the value, so try
+        // both.
         auto value = identity_in(record, {IdentityPlan::Part::kValue});
         auto key = identity_in(record, {IdentityPlan::Part::kKey});
         const bool is_key =
@@ -139,7 +141,7 @@ void AppEvidence::on_report(const Input& input) {
     const auto news = static_cast<ReportNews>(input.detail);
     if (news == ReportNews::kTruncated)
         on_damaged(number, "the file has become shorter; expected: it is opened for appending");
-    // With [app], the end of the application is a fact already.
+    // With [app], an event for the end of the application has already been emitted.
     if (news == ReportNews::kCommandSucceeded && !plan_) {
         process_.simulation().emit(model::AppEnded{model::AppEnd::kExited, true},
                                    {.changed = sim::Changed::kYes});
@@ -167,12 +169,12 @@ std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
         return std::nullopt;
     }
     if (verb != "processed") return "`accepted ID` or `processed GROUP TOPIC PARTITION OFFSET`";
-    // From the end, since the name of a group can have spaces.
+    // Parse from the end, because the name of a group can contain spaces.
     const auto offset = sim::parse_number<std::int64_t>(take_last_word(rest)).value_or(-1);
     const auto index = sim::parse_number<std::int32_t>(take_last_word(rest)).value_or(-1);
     const std::string_view topic = take_last_word(rest);
     const auto is_control = [](unsigned char each) { return each < ' ' || each == 0x7f; };
-    // The last test finds a line that a crash has cut, with the next one after it.
+    // The last condition detects a line that a crash cut short and that the next line continues.
     if (offset < 0 || offset == INT64_MAX || index < 0 ||
         !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
         std::ranges::any_of(rest, is_control) || rest.find("processed ") != rest.npos)

@@ -21,36 +21,40 @@
 
 namespace assize::scenarios::serve {
 
-/// Turns the content of records and the lines of the report into facts, and has them checked at the
-/// end (checkers/app/). Emits nothing in a session without identities and without a report.
+/// Collects the evidence about a user's application. It turns the content of records and the lines
+/// of the application's report file into events, which checkers/app/ checks at the end. It emits
+/// nothing if the session has neither record identities nor a report.
 class AppEvidence final : public sim::TraceSubscriber {
 public:
-    /// Lines of the report are facts of `process`. Requires: `setup` has no real client yet; this
-    /// object outlives the simulation, and the plan its verdict.
+    /// The events for lines of the report are emitted by `process`.
+    /// Requires: `setup` has no real client yet. This object outlives the simulation, and `plan`
+    /// outlives the run's verdict.
     AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim::Process& process);
 
-    /// Called for a batch of a real producer, which the cluster may lose or delete later.
+    /// Called when a real producer sends a batch. The cluster may lose or delete the batch later.
     void on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view);
-    /// Called for each record of the final read, with the name of its send.
+    /// Called for each record of the final read. `send` is the name of the send that wrote it.
     void on_final_read(const std::string& topic, std::string_view send,
                        const model::wire::Record& record);
-    /// Requires: its kind is kReport.
+    /// Handles a change of the report file.
+    /// Requires: `input.kind` is kReport.
     void on_report(const Input& input);
 
     void on_event(const sim::Event& event) override { router_.on_event(event); }
     bool takes_run(const sim::Event&) override { return true; }
 
-    /// Returns the number of different results that were sent or reported so far.
+    /// Returns the number of distinct results that the application has sent or reported so far.
     std::int64_t results_of(const DeliveryPlan& delivery) const;
     std::int64_t accepted() const { return std::ssize(history_.accepted()); }
 
-    /// Adds the deliveries to the verdict, and decides its result anew.
+    /// Adds the results for the delivery guarantees to `verdict`, and recomputes its overall
+    /// result.
     void judge(const checkers::RunState& run, checkers::Verdict& verdict) const;
-    /// Returns the first damaged lines of the report.
+    /// Returns errors for the first few malformed lines of the report.
     const std::vector<RunError>& errors() const { return errors_; }
 
 private:
-    /// Returns the expected text if the line is damaged.
+    /// Handles one line of the report. If the line is malformed, returns the expected format.
     std::optional<std::string_view> on_line(std::string_view line);
     void on_damaged(std::int64_t line, const std::string& why);
     const IdentityPlan* identity_plan_of(const std::string& topic) const;
@@ -65,7 +69,8 @@ private:
     checkers::app::AppHistory history_;
     checkers::Router router_;
     std::vector<RunError> errors_;
-    /// Identities by topic, and lines by "GROUP TOPIC"; only those of deliveries.
+    /// The distinct results of each delivery. For an output topic, the key is the topic and the
+    /// results are record identities. For reported lines, the key is "GROUP TOPIC".
     std::map<std::string, checkers::state::Names> results_;
 };
 

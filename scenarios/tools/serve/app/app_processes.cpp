@@ -10,7 +10,7 @@
 
 namespace assize::scenarios::serve {
 
-// The exit codes are those of a shell.
+// The exit codes of these two failures are the codes that a shell would return.
 
 CommandFailure failure_to_start(const std::string& program, const std::string& error) {
     return {127, fmt::format("cannot start {}: {}", program, error)};
@@ -51,7 +51,8 @@ void AppProcesses::follow(const Application& app) {
 void AppProcesses::start(RealCopy& real, const AppCopy& copy) {
     if (real.child) say_(copy.process->name() + " starts again");
     options_.environment["ASSIZE_COPY"] = std::to_string(copy.number);
-    // Replacing the child waits for the last one, which may still hold a lock or a port.
+    // emplace() waits until the previous child has exited, because that child may still hold a lock
+    // or a port.
     const auto started = real.child.emplace().start(command_, options_);
     real.incarnation = copy.process->incarnation_id();
     real.start_error = started ? "" : started.error();

@@ -13,9 +13,9 @@
 
 namespace assize::scenarios::serve {
 
-/// The result of a command that did not succeed.
+/// Describes how the user's command failed.
 struct CommandFailure {
-    int exit_status;  // 0 if the end of the session stopped it.
+    int exit_status;  // 0 if the command was stopped because the session ended.
     std::string what;
 };
 
@@ -25,8 +25,9 @@ inline constexpr sim::Duration kCommandGrace = sim::Duration::seconds(5);
 CommandFailure failure_to_start(const std::string& program, const std::string& error);
 CommandFailure failure_to_stop(const std::string& program, sim::Duration grace);
 
-/// The real processes of the copies of the application. They follow the simulated ones, and can
-/// outlive a cluster.
+/// The real processes that run the copies (instances) of the user's application. Each real process
+/// mirrors the state of a simulated process (see AppCopy). The real processes can outlive a
+/// cluster.
 class AppProcesses {
 public:
     /// `say` prints a line for the user.
@@ -34,17 +35,20 @@ public:
                  std::function<void(const std::string&)> say)
         : command_(std::move(command)), options_(std::move(options)), say_(std::move(say)) {}
 
-    /// Lets the processes that run stand for the copies of a new cluster.
+    /// Assigns the real processes that are already running to the copies in a new cluster.
     void adopt(const Application& app);
-    /// Starts and signals the processes. Called before clients get any output of the simulation.
+    /// Starts and signals the real processes, so that they match the simulated processes. Called
+    /// before the clients receive any output of the simulation.
     void follow(const Application& app);
-    /// Returns the exits since the last call. Kills a copy that has ignored SIGTERM for `grace`.
+    /// Returns an input for each process that has exited since the last call. Kills a process that
+    /// has ignored SIGTERM for `grace`.
     std::vector<Input> take_exits(const Application& app, sim::Duration grace);
-    /// Returns the number of the copy at the other end of a connection, or 0.
+    /// Returns the number of the copy that opened the connection, or 0 if no copy opened it.
     std::uint8_t copy_at(int descriptor) const;
 
-    /// Returns the last exit with an error that no signal had asked for, or a stop by SIGKILL at
-    /// the end. See Application::end() for whether it has ended the trial.
+    /// last_error() returns the last exit with an error that we did not cause with a signal.
+    /// Application::end() tells whether that exit ended the test. forced_stop() returns a failure
+    /// if a process had to be stopped with SIGKILL at the end.
     const std::optional<CommandFailure>& last_error() const { return last_error_; }
     const std::optional<CommandFailure>& forced_stop() const { return forced_stop_; }
 
@@ -54,9 +58,10 @@ private:
         std::optional<sim::IncarnationId> incarnation;
         std::string start_error;
         bool runs = false;
-        bool is_stopped = false;  // By SIGSTOP.
+        bool is_stopped = false;  // True while SIGSTOP has paused the process.
         std::optional<Stopwatch> since_signal;
-        /// The process that had its last connection, which spares a search of all processes.
+        /// The process that opened the last connection of this copy. It is cached to avoid a search
+        /// of all processes.
         mutable pid_t last_client = 0;
     };
     void start(RealCopy& real, const AppCopy& copy);

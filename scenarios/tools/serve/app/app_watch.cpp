@@ -17,18 +17,20 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr sim::Duration kBetweenLooks = sim::Duration::milliseconds(50);
-/// The least time without output. Without commits, records may still wait in a client's buffer.
+/// The minimum time without output before the application counts as finished. The time is longer
+/// without commits, because records may still be waiting in a client's buffer.
 constexpr sim::Duration kQuietAfterCommits = sim::Duration::seconds(1);
 constexpr sim::Duration kQuietWithoutCommits = sim::Duration::seconds(5);
 
 /// The position of the application in its input topics.
 struct AppPosition {
     bool has_input = false;
-    bool has_fetched = true;    // All records.
-    bool has_committed = true;  // All that its groups read.
-    /// Partitions, by the work that is missing there.
+    bool has_fetched = true;    // True if the application has fetched all records.
+    bool has_committed = true;  // True if its groups have committed everything that they read.
+    /// The partitions that have unfinished work, keyed by a description of that work.
     std::map<std::string_view, std::vector<std::string>> lacks;
-    /// The offsets in each input without a group, which are at least as many as its records.
+    /// The number of offsets in each input topic that no group reads. This is an upper bound for
+    /// the number of records in the topic.
     std::map<std::string, std::int64_t> ungrouped;
 };
 
@@ -59,7 +61,8 @@ void add_partition(AppPosition& position, const RealClients& clients,
                    const model::TopicPartition& name, const monitor::PartitionStatus& partition) {
     const model::Offset end = partition.high_watermark.value_or(model::Offset(INT64_MAX));
     if (partition.log_start == end) return;
-    // Markers and aborted records can follow the last record, and no client commits these.
+    // A commit may stop before the end of the log, because markers and aborted records can follow
+    // the last record, and no client commits their offsets.
     model::Offset enough = end;
     bool is_fetched = false;
     bool has_begun = false;
@@ -85,7 +88,9 @@ void add_partition(AppPosition& position, const RealClients& clients,
     }
 }
 
-/// The inputs are the topics of its groups, and those of the scenario's producers that it reads.
+/// Returns the application's position in its input topics. A topic is an input if one of the
+/// application's groups reads it, or if a producer of the scenario writes it and the application
+/// reads it.
 AppPosition position_of_app(const RealClients& clients, const monitor::ClusterStatus& status) {
     const Plan& plan = clients.world().plan();
     AppPosition position;
@@ -107,8 +112,9 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
     return position;
 }
 
-/// Returns true if a delivery that allows no loss has fewer results than inputs, and no commit of
-/// a group says that the application is done with these.
+/// Returns true if more results are expected from the application. This is the case if a delivery
+/// that allows no loss has fewer results than inputs, and no group commit shows that the
+/// application has finished these inputs.
 bool owes_results(const RealClients& clients, const AppPosition& position) {
     const auto inputs_of = [&](const DeliveryPlan& each) -> std::int64_t {
         if (each.guarantee == DeliveryGuarantee::kAtMostOnce) return 0;
@@ -198,7 +204,7 @@ std::optional<Input> AppWatch::look() {
     if (position.has_fetched && has_more) return std::nullopt;
     if (!until_caught_up || !position.has_fetched || is_unsettled)
         return Application::input_of({kNoProgress, false});
-    // An open transaction may be that of a crashed copy, which only its timeout ends.
+    // An open transaction may belong to a crashed copy. Only the transaction timeout ends it.
     const bool is_complete = is_done && !has_work;
     return Application::input_of({is_complete ? kCaughtUp : kIdle, is_complete});
 }
@@ -214,7 +220,8 @@ void AppWatch::note_outputs(bool is_disturbed) {
         busy_at_ = now;
         output_at_ = now;
     }
-    // The first output can take as long as any later one.
+    // The wait for the first output also counts as a pause, because that output can take as long as
+    // any later output.
     if (outputs == 0 && !output_at_) output_at_ = now;
     if (is_disturbed) output_at_.reset();
 }
@@ -223,7 +230,7 @@ bool AppWatch::is_quiet_for(sim::Duration least) const {
     const AppPlan& app = *clients_.world().plan().app;
     const bool owes_first_output = outputs_ == 0 && !app.deliveries.empty();
     const sim::Duration quiet = clients_.world().simulation().now() - busy_at_;
-    // An application works in real time.
+    // Scale the wait by the speed of the clock, because the application works in real time.
     const auto speed = static_cast<std::int64_t>(std::max(source_.pace().speed, 1.0));
     return !owes_first_output && quiet >= least * speed + longest_pause_ * 2;
 }

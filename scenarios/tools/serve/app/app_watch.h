@@ -9,16 +9,16 @@
 
 namespace assize::scenarios::serve {
 
-/// Decides when the trial of the application is over: docs/applications.md has the rules. It only
-/// reads the simulation, and its decisions become inputs, so a replay does not need it.
+/// Decides when the test of the application ends, by the rules in docs/applications.md. This class
+/// only reads the simulation. Its decisions are recorded as inputs, so a replay does not need it.
 class AppWatch {
 public:
-    /// Requires: `clients` has an application; the arguments outlive this object.
+    /// Requires: `clients` has an application. The arguments outlive this object.
     AppWatch(const RealClients& clients, const LiveSource& source)
         : clients_(clients), source_(source) {}
 
-    /// Returns the input that is due: kAppEnd, or kHeal if only faults without a duration are left.
-    /// Called often, until the application has ended.
+    /// Returns the next input to apply, if any. The input is kAppEnd, or kHeal if all remaining
+    /// faults have no duration. Call this method often, until the application has ended.
     std::optional<Input> look();
 
 private:
@@ -29,15 +29,19 @@ private:
     const RealClients& clients_;
     const LiveSource& source_;
     sim::Instant next_look_ = sim::Instant::origin();
-    sim::Instant busy_at_ = sim::Instant::origin();     // The last output, or sign of work to come.
-    sim::Instant may_recover_from_ = clients_.began();  // When it was last whole, or had a fault.
+    /// The time of the last output, or of the last sign that more work is coming.
+    sim::Instant busy_at_ = sim::Instant::origin();
+    /// The last time at which the cluster was healthy or a fault was active. The time limit for
+    /// the recovery of the cluster counts from here.
+    sim::Instant may_recover_from_ = clients_.began();
     std::int64_t outputs_ = 0;
     std::int64_t faults_begun_ = 0;
-    std::optional<sim::Instant> output_at_;                // None after a disturbance.
-    sim::Duration longest_pause_ = sim::Duration::zero();  // Between two outputs.
+    /// The time of the last output. Cleared by a disturbance.
+    std::optional<sim::Instant> output_at_;
+    sim::Duration longest_pause_ = sim::Duration::zero();  // The longest time between two outputs.
 };
 
-/// Returns a sentence with the work that an application without progress has not done.
+/// Returns a sentence that describes the work that a stalled application has not done.
 std::string lack_of_app(const RealClients& clients);
 
 }  // namespace assize::scenarios::serve

@@ -12,8 +12,9 @@
 
 namespace assize::scenarios::serve {
 
-/// The simulated process of one copy of the application. Faults act on it, and the real process
-/// follows. It carries the connections of the copy, and returns after the copy's exit.
+/// The simulated process of one copy (instance) of the application. Faults act on the simulated
+/// process, and AppProcesses applies the same change to the real process. The simulated process
+/// owns the copy's connections. run() returns after the real process has exited.
 struct AppCopy final : Workload {
     AppCopy(std::uint8_t its_number, const Gateway& its_gateway)
         : number(its_number), gateway(its_gateway) {}
@@ -21,41 +22,43 @@ struct AppCopy final : Workload {
     void run(sim::Fiber& fiber) override;
     bool shut_down() override;
     bool has_finished() const override { return is_finished; }
-    /// Returns true if the real process is to exist.
+    /// Returns true if the real process should be running.
     bool runs() const { return process->alive() && !life.has_exited; }
 
-    const std::uint8_t number;  // From 1.
+    const std::uint8_t number;  // Copies are numbered from 1.
     const Gateway& gateway;
     sim::Process* process = nullptr;
-    /// The state of its latest incarnation.
+    /// The state of the copy since its latest start.
     struct Life {
-        bool has_sent = false;  // A request.
+        bool has_sent = false;  // True once the copy has sent a request.
         bool is_signalled = false;
         bool has_exited = false;
     } life;
     bool is_finished = false;
-    int restarts = 0;  // After exits with an error, since the last one during a fault.
+    /// The number of restarts after an exit with an error. An exit during a fault resets the count.
+    int restarts = 0;
     sim::Condition exited;
 };
 
-/// The copies of the application in the simulation, and their supervisor. Like a service manager,
-/// it restarts a copy that exits with an error, but only once a fault has begun.
+/// Owns and supervises the simulated copies of the application. Like a service manager, it restarts
+/// a copy that exits with an error. It does so only after the first fault has started.
 class Application final : private sim::TraceSubscriber {
 public:
-    /// Adds the copies to the world, and starts them. Requires: the plan has an application; this
-    /// object outlives the simulation, and the arguments its last run.
+    /// Adds the copies to the world, and starts them.
+    /// Requires: the plan has an application. This object outlives the simulation, and the
+    /// arguments stay valid as long as the simulation runs.
     Application(World& world, FaultDriver& faults, const Gateway& gateway);
 
-    /// Applies an input of the kind kAppExit or kAppEnd. Ignores an invalid one.
+    /// Applies an input of the kind kAppExit or kAppEnd. An invalid input is ignored.
     void apply(const Input& input);
     static Input input_of(model::AppEnded end);
 
     const std::deque<AppCopy>& copies() const { return copies_; }
-    /// Returns none while the trial of the application goes on.
+    /// Returns how the test of the application ended, or std::nullopt while the test is running.
     const std::optional<model::AppEnded>& end() const { return end_; }
-    /// Returns the time of the last start of any copy.
+    /// Returns the most recent time at which any copy started.
     sim::Instant started_at() const { return started_at_; }
-    /// Returns the number of outputs that it has reported so far.
+    /// Returns the number of outputs that the application has reported so far.
     std::int64_t reported() const { return reported_; }
 
 private:

@@ -13,7 +13,7 @@ namespace {
 
 std::optional<std::string> json_field_in(std::string_view text, std::string_view path) {
     using simdjson::ondemand::json_type;
-    std::string pointer = "/";  // RFC 6901.
+    std::string pointer = "/";  // A JSON pointer (RFC 6901).
     for (const char each : path)
         pointer += each == '.'   ? "/"
                    : each == '/' ? "~1"

@@ -9,13 +9,15 @@
 
 namespace assize::scenarios::serve {
 
-/// Returns any bytes as short, printable ASCII. Other bytes are escaped, and a long text is cut and
-/// ends in a hash of 64 bits, so that different identities stay different.
+/// Converts arbitrary bytes to a short text in printable ASCII. Unprintable bytes are escaped. A
+/// long text is shortened and gets a 64-bit hash as its suffix, so that different identities stay
+/// different.
 std::string printable_identity(std::string_view bytes);
 
-/// Returns the printable identity of a record; none if it lacks that part, or the part is null.
-/// The last of several headers with the name counts. A JSON field is a string, a number or a
-/// boolean, and is compared by its text: "41" equals 41, but not 41.0.
+/// Returns the printable identity of a record, taken from the part that `plan` names. Returns
+/// std::nullopt if that part is missing or null. If several headers have the name, the last header
+/// is used. A JSON field must be a string, a number or a boolean. It is compared as text, so "41"
+/// equals 41 but not 41.0.
 std::optional<std::string> identity_in(const model::wire::Record& record, const IdentityPlan& plan);
 
 }  // namespace assize::scenarios::serve

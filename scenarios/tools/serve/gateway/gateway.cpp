@@ -17,9 +17,11 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-/// The time in which the last requests of a closed connection can still reach the broker.
+/// After a client has closed a connection, its last requests get this much time to reach the
+/// broker.
 constexpr sim::Duration kLinger = sim::Duration::seconds(10);
-constexpr std::size_t kLinksMax = 4'096;  // Including those that linger.
+/// The maximum number of connections, including closed connections that still linger.
+constexpr std::size_t kLinksMax = 4'096;
 
 model::rpc::Message message_of(const model::wire::RequestHeader& header, model::MessageSide side,
                                const ServedListener& listener, std::size_t bytes) {
@@ -30,7 +32,8 @@ model::rpc::Message message_of(const model::wire::RequestHeader& header, model::
             .bytes = bytes};
 }
 
-/// Returns none unless the reason is a failure of real TLS for which reports have a remedy.
+/// Converts a failure of real TLS to a login failure for which the reports suggest a fix. Returns
+/// std::nullopt for any other reason.
 std::optional<model::LoginFailure> login_failure_of(DropReason reason) {
     using enum model::LoginFailure;
     switch (reason) {
@@ -142,7 +145,8 @@ void Gateway::open(const Input& input) {
         link.credentials = {certificate_in(input.frame), *issuers};
         if (link.credentials.certificate) link.credentials.certificate->issuer = issuers->front();
     }
-    // The fibers of a copy are paused and killed with it.
+    // The connection of an application copy runs in a fiber of that copy, so that it is paused and
+    // killed together with the copy.
     std::optional<sim::FiberHandle> of_copy;
     if (link.copy != 0) of_copy = owner.spawn([this, &link](sim::Fiber& its) { own(its, link); });
     process_.spawn([this, &link, socket, of_copy](sim::Fiber& fiber) {
@@ -158,7 +162,7 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
         return drop(link.socket, DropReason::kHalfFrame);
     }
     std::vector<std::byte> bytes(frame.span().begin(), frame.span().end());
-    // The recorder reads only Kafka's requests.
+    // The recorder understands only Kafka requests, so ZooKeeper requests bypass it.
     auto exchange = link.listener->broker ? recorder_.on_request(*link.listener->broker, bytes,
                                                                  link.socket, link.copy)
                                           : Exchange{model::BrokerId(-1), process_.incarnation()};
@@ -176,7 +180,7 @@ void Gateway::drop(SocketId socket, DropReason reason) {
     dropped_ += 1;
     process_.incarnation().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
     if (const auto failure = login_failure_of(reason)) {
-        // There is no simulated connection, and so no port.
+        // The event has port 0, because no simulated connection exists.
         const char* detail =
             reason == DropReason::kRefusedByClient ? "real TLS of the client" : "real TLS";
         process_.incarnation().emit(
@@ -208,12 +212,13 @@ void Gateway::own(sim::Fiber& fiber, Link& link) {
     if (link.backlog.requests > 0) carrying.wait(fiber, fiber.after(kLinger));
 }
 
-/// Returns the reason why the simulated connection has ended.
+/// Connects to the simulated node and relays frames until the connection ends. Returns the reason
+/// why the connection ended.
 sim::NetworkError Gateway::carry(sim::Fiber& fiber, Link& link) {
     auto connection = simulation().network().connect(fiber, link.listener->address);
     if (!connection) return connection.error();
     link.source = connection->local();
-    // The real client has verified the host name.
+    // Do not verify the host name, because the real client has already verified it.
     if (link.listener->tls_issuers &&
         !model::rpc::tls_connect(fiber, *connection, {.credentials = &link.credentials},
                                  sim::Deadline::never())) {
@@ -238,7 +243,8 @@ void Gateway::send_all(sim::Fiber& fiber, Link& link, sim::Connection& connectio
         if (link.unsent.empty()) return connection.shutdown_send();
         const std::shared_ptr<Request> request = std::move(link.unsent.front());
         link.unsent.pop_front();
-        // The first request names the client, which faults of the network can single out.
+        // The first request carries the client id. Assign the connection to that client, so that
+        // network faults can target the client.
         if (const auto& header = request->exchange.header; header && !std::exchange(has_id, true)) {
             connection.assign_to(
                 world_.host_of_real_connection(header->client_id.value_or(""), fiber.host().id()));
@@ -271,7 +277,8 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
         model::zookeeper::decode_xid(frame.slice(model::wire::kFramePrefixSize)) ==
             model::zookeeper::kEventXid;
     if (is_watch_event) return;
-    if (link.unanswered.empty()) return;  // A fault has damaged a request with acks=0.
+    // An unexpected response is possible if a fault has corrupted a request with acks=0.
+    if (link.unanswered.empty()) return;
     const std::shared_ptr<Request> request = std::move(link.unanswered.front());
     link.unanswered.pop_front();
     link.release(*request);

@@ -19,17 +19,19 @@
 
 namespace assize::scenarios::serve {
 
-/// A listener for real clients: of a simulated broker, or of a ZooKeeper server.
+/// A listener for real clients. It belongs to a simulated broker or to a simulated ZooKeeper
+/// server.
 struct ServedListener {
-    std::optional<model::BrokerId> broker;  // None for ZooKeeper.
+    std::optional<model::BrokerId> broker;  // Empty for a ZooKeeper server.
     sim::Address address;
-    std::size_t request_bytes_max;  // socket.request.max.bytes, or jute.maxbuffer
-    /// With TLS: the issuers that the broker trusts. They stand for those of real TLS.
+    std::size_t request_bytes_max;  // socket.request.max.bytes, or jute.maxbuffer for ZooKeeper.
+    /// The certificate issuers that the simulated broker trusts. They take the place of the issuers
+    /// of the real certificates. Empty if the listener does not use TLS.
     std::optional<std::vector<std::string>> tls_issuers = std::nullopt;
     bool listens = true;
 };
 
-/// An action of the simulation towards a real client.
+/// An action to perform on a real client's socket: send bytes, close it, or reset it.
 struct Output {
     enum class Kind : std::uint8_t { kBytes, kClose, kReset };
     Kind kind;
@@ -37,23 +39,26 @@ struct Output {
     model::wire::Bytes bytes = {};
 };
 
-/// The requests of a connection that are not yet sent or not yet answered.
+/// The requests of a connection that have not been sent yet or are waiting for a response.
 struct Backlog {
     std::size_t requests = 0;
     std::size_t bytes = 0;
 };
 
-/// The simulated connections of real clients, one for each socket. It knows neither sockets nor
-/// real time: equal inputs at equal instants give equal traces.
+/// Connects real clients to the simulated network, with one simulated connection for each socket.
+/// The gateway uses neither sockets nor real time, so the same inputs at the same virtual times
+/// produce the same trace.
 class Gateway final : public sim::TraceSubscriber {
 public:
-    /// Requires: this object and `recorder` outlive the simulation; `world` outlives its last run.
+    /// Requires: this object and `recorder` outlive the simulation. `world` stays valid as long as
+    /// the simulation runs.
     Gateway(const World& world, sim::Process& process, std::vector<ServedListener> listeners,
             Recorder& recorder);
 
-    /// Applies an input now, outside of all fibers. Ignores one for a connection that has ended.
+    /// Applies an input at the current time. An input for a connection that has ended is ignored.
+    /// Requires: the caller is not a fiber.
     void apply(const Input& input);
-    /// Sets the function that applies the inputs about faults and the application.
+    /// Sets the function that handles inputs that concern faults or the application.
     void on_command(std::function<void(const Input&)> obey) { obey_ = std::move(obey); }
     /// Returns the outputs since the last call.
     std::vector<Output> take_outputs() { return std::exchange(outputs_, {}); }
@@ -63,9 +68,9 @@ public:
     bool has_ended() const { return ended_; }
     bool has_connections_of(std::uint8_t copy) const;
     Backlog backlog_of(SocketId socket) const;
-    /// Returns the bytes of all backlogs, also of connections that their clients have closed.
+    /// Returns the total size of all backlogs, including connections that the client has closed.
     std::size_t backlog_bytes() const;
-    /// Returns the number of requests so far, and of connections that were dropped.
+    /// These methods return the number of requests and of dropped connections so far.
     std::int64_t requests() const { return requests_; }
     std::int64_t dropped() const { return dropped_; }
     const RejectedRequests& rejected() const { return rejected_; }
@@ -77,19 +82,22 @@ private:
     struct Request {
         Exchange exchange;
         std::size_t size;
-        std::vector<std::byte> frame;  // Empty once it is sent.
+        std::vector<std::byte> frame;  // Empty once the request has been sent.
     };
     struct Link {
         SocketId socket = 0;
-        std::uint8_t copy = 0;  // See Input.
+        std::uint8_t copy = 0;  // See Input::copy.
         const ServedListener* listener = nullptr;
         model::security::Credentials credentials;
         std::deque<std::shared_ptr<Request>> unsent;
-        std::deque<std::shared_ptr<Request>> unanswered;  // Sent or not.
-        std::shared_ptr<Request> last_sent;  // It may have no response, or the client may be gone.
-        std::optional<sim::Address> source;  // Of the simulated connection.
+        /// The requests that still need a response, including unsent requests.
+        std::deque<std::shared_ptr<Request>> unanswered;
+        /// The request that was sent last. It may be missing from `unanswered`, because it may need
+        /// no response or the client may be gone.
+        std::shared_ptr<Request> last_sent;
+        std::optional<sim::Address> source;  // The local address of the simulated connection.
         Backlog backlog;
-        bool is_closed = false;  // For the client.
+        bool is_closed = false;  // True once the connection to the real client is closed.
         sim::Condition changed;
 
         void release(const Request& request) {
@@ -105,7 +113,8 @@ private:
     void own(sim::Fiber& fiber, Link& link);
     sim::NetworkError carry(sim::Fiber& fiber, Link& link);
     void send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection);
-    /// Lets the faults begin that wait for this message of a copy.
+    /// Emits an event for a message of an application copy, so that faults which wait for this
+    /// message can start.
     void announce(sim::Fiber& fiber, const Link& link, const Exchange& exchange,
                   model::MessageSide side);
     void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);
@@ -114,7 +123,7 @@ private:
     sim::Process& process_;
     std::vector<ServedListener> listeners_;
     Recorder& recorder_;
-    std::map<SocketId, Link> links_;  // Each is removed by a fiber of process_.
+    std::map<SocketId, Link> links_;  // A fiber of process_ removes each link when it ends.
     std::function<void(const Input&)> obey_ = [](const Input&) {};
     std::vector<Output> outputs_;
     RejectedRequests rejected_;

@@ -7,10 +7,11 @@
 
 namespace assize::scenarios::serve {
 
-/// The origin of the inputs of a session: sockets, or a recording.
+/// The source of a session's inputs, which is either real sockets or a recording.
 ///
-/// Two rules make a replay exact. An input at the instant t is applied after all events at t, in a
-/// call whose `limit` is later than t. And between inputs of one instant the simulation never runs.
+/// Two rules make a replay exact. First, an input at time t is applied after all events at time t,
+/// in a call of run_until() whose `limit` is later than t. Second, the simulation never runs
+/// between two inputs that have the same time.
 class InputSource {
 public:
     virtual ~InputSource() = default;
@@ -18,15 +19,16 @@ public:
     virtual void on_ready(Gateway&) {}
     /// Called once after the last event of the run, while the simulation still exists.
     virtual void on_end() {}
-    /// Runs the simulation up to `limit`, and applies inputs on the way. May return earlier, but
-    /// not at the instant of its last input.
+    /// Runs the simulation until `limit`, and applies the inputs when they are due. May return
+    /// before `limit`, but only after the time has advanced past the last applied input.
     virtual void run_until(Gateway& gateway, sim::Instant limit) = 0;
 };
 
-/// The inputs of a recorded session. One that was cut off ends a minute after its last input.
+/// Replays the inputs of a recorded session. If the recording is incomplete, the session ends one
+/// minute after the last input.
 class Recording final : public InputSource {
 public:
-    /// `read` returns the inputs in order of time, and then none.
+    /// Each call of `read` returns the next input in time order, or std::nullopt at the end.
     explicit Recording(std::function<std::optional<Input>()> read);
     void run_until(Gateway& gateway, sim::Instant limit) override;
 
@@ -34,7 +36,7 @@ private:
     void advance();
 
     std::function<std::optional<Input>()> read_;
-    std::optional<Input> next_ = Input{Input::Kind::kOpen};  // None after the end.
+    std::optional<Input> next_ = Input{Input::Kind::kOpen};  // Empty after the last input.
 };
 
 }  // namespace assize::scenarios::serve

@@ -78,10 +78,11 @@ void RealClients::begin(FaultDriver& faults) {
 }
 
 void RealClients::run_until(sim::Instant limit) {
-    // Inputs come after the events that the runner has caused at this instant.
+    // First run the events that the runner has scheduled for this instant, because inputs must come
+    // after them.
     world_->simulation().run_for(sim::Duration::zero());
     source_.run_until(*gateway_, limit);
-    // A replay does not return earlier.
+    // Do the remaining work only at `limit`, because a replay never returns before `limit`.
     if (world_->simulation().now() < limit) return;
     ended_ = limit;
     note_topics();
@@ -97,7 +98,8 @@ void RealClients::run_until(sim::Instant limit) {
 
 void RealClients::close() {
     source_.on_end();
-    // A limit can end the run before the session, and the driver does not outlive the run.
+    // Save the status of the faults here too. A limit can end the run before the session ends, and
+    // the fault driver does not outlive the run.
     last_faults_ = faults();
     faults_ = nullptr;
 }
@@ -110,7 +112,7 @@ bool RealClients::has_fed_all() const {
 
 // --- Faults.
 
-/// Ignores an invalid command, which no live session records.
+/// Executes a command. An invalid command is ignored, but a live session never records one.
 void RealClients::obey(const Input& command) {
     if (command.kind == Input::Kind::kStop) {
         using enum ClientProgress::Command;

@@ -17,9 +17,9 @@
 
 namespace assize::scenarios::serve {
 
-/// The real clients of one run and the commands of its user, live or recorded: see
+/// Brings real clients and the user's commands into one run, either live or from a recording. See
 /// RunOptions::external_clients.
-/// Requires: the plan of the run comes from with_listeners(); this object outlives the run.
+/// Requires: the plan of the run comes from with_listeners(). This object outlives the run.
 class RealClients final : public ExternalClients, private sim::TraceSubscriber {
 public:
     RealClients(const SessionHeader& header, InputSource& source, SendList list = SendList::kNone)
@@ -49,28 +49,29 @@ public:
     void judge(const checkers::RunState& run, checkers::Verdict& verdict) const override;
     void report(RunResult& result) const override;
 
-    // --- For use while is_open().
+    // --- These methods may be called only while is_open() is true.
 
     World& world() const { return *world_; }
     const FaultDriver& fault_driver() const { return *faults_; }
-    /// Returns true once the producers of the plan have no more to send.
+    /// Returns true once the plan's producers have nothing more to send.
     bool has_fed_all() const;
-    /// Returns the scenario whose parts a fault may name now.
+    /// Returns a scenario with the topics and other names that a new fault may currently refer to.
     Scenario scenario_for_faults() const;
 
-    // --- For use then, or after a run that had a verdict.
+    // --- These methods may be called while is_open() is true, or after a run that has a verdict.
 
     const Recorder& recorder() const { return *recorder_; }
     const RejectedRequests& rejected() const { return gateway_->rejected(); }
     const AppEvidence& evidence() const { return *evidence_; }
-    /// Returns null if the plan has none.
+    /// Returns null if the plan has no application.
     const Application* application() const { return application_.get(); }
-    /// Returns the topics that existed during the session, with their first settings and replicas.
+    /// Returns the topics that existed during the session, with their initial settings and
+    /// replicas.
     const std::map<std::string, TopicPlan>& topics() const { return topics_; }
     sim::Instant began() const { return began_; }
-    /// Returns the end of the session, or the current time before that.
+    /// Returns the time at which the session ended, or the current time if it is still open.
     sim::Instant ended() const { return is_open() ? gateway_->simulation().now() : ended_; }
-    /// Returns all faults as they were at ended().
+    /// Returns the status of all faults at the time ended().
     std::vector<FaultStatus> faults() const;
 
 private:
@@ -94,8 +95,10 @@ private:
     std::unique_ptr<Application> application_;
     const Workloads* workloads_ = nullptr;
     std::map<std::string, TopicPlan> topics_;
-    model::Offset metadata_end_{0};                      // When topics_ was updated.
-    sim::Instant observed_at_ = sim::Instant::origin();  // By the recorder's activity.
+    /// The end offset of the metadata when topics_ was last updated.
+    model::Offset metadata_end_{0};
+    /// The time of the last call of ClientActivity::observe().
+    sim::Instant observed_at_ = sim::Instant::origin();
     sim::Instant began_ = sim::Instant::origin();
     sim::Instant ended_ = sim::Instant::origin();
 };

@@ -18,10 +18,10 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr std::string_view kSessionMagic = "assize session 1\n";
-constexpr std::size_t kEntryPrefix = 8;  // Size and checksum.
+constexpr std::size_t kEntryPrefix = 8;  // Each entry starts with its size and checksum.
 constexpr auto kEntryFormat = model::wire::Format::kFlexible;
 constexpr auto kFrameCodec = model::wire::Compression::kZstd;
-constexpr std::int8_t kIsCompressed = 0x40;  // A bit beside the kind of an input.
+constexpr std::int8_t kIsCompressed = 0x40;  // A flag in the byte that stores the kind of an input.
 constexpr std::size_t kCompressedFromBytes = 16 * 1024;
 
 std::vector<std::byte> entry_after(std::string_view prefix, const std::vector<std::byte>& body) {

@@ -17,68 +17,86 @@ namespace assize::scenarios::serve {
 /// The number of a real connection, from 1.
 using SocketId = std::uint32_t;
 
-/// A change of the file ASSIZE_REPORT, or its last one: that of a COMMAND with the exit code 0.
+/// The kind of update about the report file (ASSIZE_REPORT). The file has new lines, or it was
+/// truncated, or it is complete because COMMAND has exited with code 0.
 enum class ReportNews : std::uint8_t { kLines, kTruncated, kCommandSucceeded };
 
-/// An action of a real client, or a command of the user. Nothing else enters the simulation from
-/// outside.
+/// An action of a real client, or a command of the user. Inputs are the only way in which the
+/// outside world affects the simulation.
 struct Input {
     enum class Kind : std::uint8_t {
-        kOpen,      // `detail` is the index of the port; `frame` is empty, or a client certificate.
-        kFrame,     // A whole request.
-        kClose,     // By the client.
-        kDrop,      // `detail` is a DropReason.
-        kEnd,       // Of the session.
-        kAddFault,  // `frame` is a [[fault]] as JSON, without passwords and random targets.
-        kEndFault,  // `socket` is the number of the fault, from 0.
+        /// A client connected. `detail` is the index of the port. `frame` is the client's
+        /// certificate, or empty.
+        kOpen,
+        kFrame,  // A client sent a complete request.
+        kClose,  // The client closed the connection.
+        kDrop,   // We dropped the connection. `detail` is a DropReason.
+        kEnd,    // The session ended.
+        /// The user added a fault. `frame` is a [[fault]] as JSON. It contains no passwords and no
+        /// random targets.
+        kAddFault,
+        kEndFault,  // The user ended a fault. `socket` is the number of the fault, counted from 0.
         kHeal,
-        /// The clients are about to be stopped. `socket` is the time without progress after which
-        /// one is stuck, in virtual ms; `detail` is 1 if a command still runs.
+        /// The clients are about to be stopped. `socket` is the time without progress after which a
+        /// client counts as stuck, in virtual milliseconds. `detail` is 1 if the user's command is
+        /// still running.
         kStop,
-        kAppExit,  // `detail` is the exit status of the `copy`.
-        kAppEnd,   // `detail` is a model::AppEnd; `socket` is 1 if its work is complete.
-        kReport,   // `detail` is a ReportNews; `frame` has lines, from the number `socket` on.
+        kAppExit,  // A copy of the application exited. `detail` is its exit status.
+        /// The test of the application ended. `detail` is a model::AppEnd. `socket` is 1 if the
+        /// application completed its work.
+        kAppEnd,
+        /// The report file changed. `detail` is a ReportNews. `frame` contains the new lines, and
+        /// `socket` is the number of the first new line.
+        kReport,
     };
     Kind kind;
     SocketId socket = 0;
     std::uint8_t detail = 0;
-    model::wire::Bytes frame = {};  // With its size.
+    model::wire::Bytes frame = {};  // Includes the size prefix.
     sim::Instant at = sim::Instant::origin();
-    std::uint8_t copy = 0;  // Of the application, from 1. With kOpen, 0 is any other program.
+    /// The number of the application's copy, counted from 1. With kOpen, 0 means that another
+    /// program opened the connection.
+    std::uint8_t copy = 0;
     bool operator==(const Input&) const = default;
 };
 
-/// The date and the addresses of a session. The responses of brokers depend on them.
+/// The date and the addresses of a session. They are recorded because the brokers' responses depend
+/// on them.
 struct SessionHeader {
     sim::Duration date_shift = sim::Duration::zero();  // See ExternalClients::date_shift().
-    std::string host = "127.0.0.1";                    // As advertised.
-    /// Those of the brokers, in the plan's order, then those of the ZooKeeper servers.
+    std::string host = "127.0.0.1";                    // The advertised host name.
+    /// The ports of the brokers in the order of the plan, followed by the ports of the ZooKeeper
+    /// servers.
     std::vector<std::uint16_t> ports = {};
     bool operator==(const SessionHeader&) const = default;
 };
 
-/// Return the parts of a session file: its header, then each input. Each has a checksum. Large
-/// frames are compressed. With its plan, the file determines a run with real clients.
+/// These functions encode the entries of a session file. The file consists of the header followed
+/// by the inputs. Each entry has a checksum, and large frames are compressed. The session file and
+/// the plan together determine a run with real clients.
 std::vector<std::byte> to_bytes(const SessionHeader& header);
 std::vector<std::byte> to_bytes(const Input& input);
 
-/// Convert the subject and the validity of a certificate that real TLS has verified.
+/// These functions encode and decode the subject and the validity period of a certificate that real
+/// TLS has verified.
 model::wire::Bytes to_bytes(const model::security::Certificate& certificate);
 std::optional<model::security::Certificate> certificate_in(const model::wire::Bytes& bytes);
 
 /// Reads a session file, one input at a time.
 class SessionReader {
 public:
-    /// Reads the header. Requires: `file` outlives this object, and can seek.
+    /// Reads the header.
+    /// Requires: `file` is seekable and outlives this object.
     explicit SessionReader(std::istream& file);
 
     const SessionHeader& header() const { return header_; }
-    /// Returns the inputs in order of time; none at the end of the file, at an incomplete input,
-    /// or after an error.
+    /// Returns the next input in time order. Returns std::nullopt at the end of the file, at an
+    /// incomplete input, or after an error.
     std::optional<Input> next();
-    /// Returns true if the end of the session was read. A program that was killed has written none.
+    /// Returns true if the input that ends the session has been read. That input is missing if the
+    /// recording program was killed.
     bool is_whole() const { return is_whole_; }
-    /// Returns a description if the file is damaged or of another format, as far as it was read.
+    /// Returns an error message if the part read so far is corrupt or has an unknown format.
     const std::optional<std::string>& error() const { return error_; }
 
 private:

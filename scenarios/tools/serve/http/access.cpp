@@ -17,7 +17,8 @@ using model::config::lowered;
 
 namespace {
 
-/// Removes the port, which a tunnel or a container may have changed, and the brackets of IPv6.
+/// Returns the name in a Host header, without the port and without IPv6 brackets. The port is
+/// ignored because a tunnel or a container may have changed it.
 std::string name_in_host(std::string host) {
     const std::size_t last = host.find_last_not_of("0123456789");
     if (last != host.npos && host[last] == ':') host.resize(last);
@@ -35,7 +36,8 @@ bool Access::has_token(const Request& request) const {
 }
 
 std::optional<Reply> Access::refusal_of_site(const Request& request) const {
-    // Another site can make its own name resolve to this machine, but cannot own an address.
+    // Another site can make its host name resolve to this machine (DNS rebinding). Therefore accept
+    // only our own host names and IP addresses, which another site cannot control.
     const std::string name = lowered(name_in_host(request.host));
     const serve::AddressKind kind = serve::kind_of_address(name);
     const bool is_own_address =

@@ -12,14 +12,16 @@ class Client;
 
 namespace assize::scenarios::http {
 
-/// A client of the routes. It keeps its connection, and waits for a reply without a time limit.
+/// A client of the HTTP API. It keeps its connection open, and waits for responses without a
+/// timeout.
 class Client {
 public:
-    /// Requires: `url` is "http://HOST:PORT".
+    /// Requires: `url` has the form "http://HOST:PORT".
     Client(const std::string& url, const std::string& token);
     ~Client();
 
-    /// Returns the reply, of any status. Fails: with the reason why there is none.
+    /// Sends a request and returns the response, whatever its status is.
+    /// Fails: no response arrived. The message gives the reason.
     sim::Result<Reply, std::string> send(const std::string& method, const std::string& path,
                                          const std::string& body = "");
 

@@ -23,7 +23,8 @@ std::string event_text(std::string_view name, std::string_view data) {
     return fmt::format("event: {}\ndata: {}\n\n", name, data);
 }
 
-/// Returns the parts of a verdict that do not change with each record.
+/// Returns the overall result and the violated guarantees of a verdict. Unlike the other parts of a
+/// verdict, these do not change with each record.
 std::string outcome_of(const Json& verdict) {
     Json violated = Json::array();
     for (const Json& each : verdict.at("properties")) {
@@ -67,7 +68,8 @@ std::string EventStream::collect() {
         return was_reset || !events.empty() || !verdict.empty();
     };
     has_ended_ = !api_.mailbox.run(look, is_abandoned_);
-    // A reader that only loses its connection may come back.
+    // Send "end" only if the session has ended, because a reader that only lost its connection may
+    // reconnect.
     if (has_ended_) return api_.mailbox.is_closed() ? event_text("end", "{}") : "";
 
     std::string text =

@@ -10,18 +10,20 @@
 
 namespace assize::scenarios::http {
 
-/// The server-sent events of one reader: see docs/control.md#events. It keeps only a position in
-/// the timeline, so no event is queued for a reader that is slow.
+/// The stream of server-sent events for one reader (see docs/control.md#events). The stream stores
+/// only a position in the timeline, so events do not queue up for a slow reader.
 class EventStream {
 public:
-    /// Waits until the position is known: the reader gets all that happens after that.
+    /// Blocks until the current position in the timeline is known. The reader receives all events
+    /// after that position.
     EventStream(const Api& api, std::function<bool()> is_abandoned);
 
-    /// Waits for the next events or keep-alive. Returns none when the session or the reader ends.
+    /// Waits for the next events or the next keep-alive message. Returns std::nullopt when the
+    /// session has ended or the reader has disconnected.
     std::optional<std::string> next();
 
 private:
-    /// Returns the events of the next half second at most, which may be none.
+    /// Waits up to half a second for events. Returns an empty string if there were no events.
     std::string collect();
 
     const Api& api_;
@@ -29,8 +31,8 @@ private:
     bool has_ended_ = false;
     std::int64_t resets_ = 0;
     std::uint64_t last_event_ = 0;
-    std::string verdict_;                     // As it was last sent.
-    std::optional<Stopwatch> since_verdict_;  // None before the first.
+    std::string verdict_;                     // The outcome of the verdict that was sent last.
+    std::optional<Stopwatch> since_verdict_;  // Empty before the first verdict.
 };
 
 }  // namespace assize::scenarios::http

@@ -15,9 +15,10 @@ Reply error_reply(int status, std::string_view text, std::string_view field) {
 }
 
 sim::Result<Json, Reply> parse_body(std::string_view body) {
-    constexpr int kDepthMax = 16;  // The readers of a value are recursive.
+    constexpr int kDepthMax = 16;  // Limited because values are read recursively.
     if (body.empty()) return Json::object();
-    std::vector<std::string> keys;  // The last key on each level; empty for an array.
+    // The last key at each nesting level. The key is empty for an array.
+    std::vector<std::string> keys;
     const auto refusal = [&](std::string_view text) {
         std::erase(keys, "");
         return sim::Failure(error_reply(400, text, fmt::to_string(fmt::join(keys, "."))));
@@ -37,7 +38,8 @@ sim::Result<Json, Reply> parse_body(std::string_view body) {
             return refusal(fmt::format("expected a JSON object, not this {}", value.type_name()));
     } catch (const Json::exception& error) {
         constexpr std::size_t kShownBytesMax = 300;
-        const std::string_view what = error.what();  // "[json.exception.parse_error.101] ..."
+        // The text starts with a prefix such as "[json.exception.parse_error.101] ".
+        const std::string_view what = error.what();
         if (!is_too_deep)
             return refusal(
                 fmt::format("no JSON: {}", what.substr(what.find(' ') + 1, kShownBytesMax)));

@@ -22,13 +22,13 @@ struct Request {
     std::string method;
     std::string path;
     std::multimap<std::string, std::string> query;
-    // Headers. The values of a repeated one are joined by commas.
+    // The next three fields are headers. If a header is repeated, its values are joined by commas.
     std::string host;
     std::optional<std::string> origin;
     std::string authorization;
 
     std::string body;
-    /// Returns true if the client has closed the connection, or the server is ending it.
+    /// Returns true if the client has closed the connection, or if the server is closing it.
     std::function<bool()> is_abandoned;
 };
 
@@ -36,15 +36,17 @@ struct Reply {
     std::string body;
     int status = 200;
     std::string type = kJsonType;
-    /// Replaces `body`: waits for the next part, which is not empty. None ends the reply.
+    /// If set, the response is streamed and `body` is ignored. Each call waits for the next part,
+    /// which is never empty. std::nullopt ends the response.
     std::function<std::optional<std::string>()> next_part = nullptr;
 };
 
 /// Returns `{"error": text, "field": field}`. An empty `field` becomes null.
 Reply error_reply(int status, std::string_view text, std::string_view field = "");
 
-/// Parses a JSON object. An empty body is an empty object.
-/// Fails: with status 400 if it is no JSON, no UTF-8, no object, or nested too deeply.
+/// Parses a JSON object. An empty body counts as an empty object.
+/// Fails: the result is a 400 response if the body is not valid JSON or UTF-8, is not an object, or
+/// is nested too deeply.
 sim::Result<Json, Reply> parse_body(std::string_view body);
 
 }  // namespace assize::scenarios::http

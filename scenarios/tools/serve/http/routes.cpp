@@ -78,7 +78,8 @@ Reply dropped_reply(const Call& call) {
                                 : "the connection was closed by the client, or for a newer one");
 }
 
-/// Calls `read` on the thread of the simulation, and `present` with its result on this one.
+/// Calls `read` on the simulation thread. Then passes its result to `present` on the calling
+/// thread.
 template <class Read, class Present>
 Reply reading(const Call& call, Read read, Present present) {
     std::optional<decltype(read(call.api.steering))> result;
@@ -95,7 +96,7 @@ Reply reading(const Call& call, Read read) {
     return reading(call, read, [](auto answer) { return reply_of(std::move(answer)); });
 }
 
-/// Starts a task on the thread of the simulation, and waits for its answer.
+/// Starts a task on the simulation thread, and waits for the task's response.
 Reply steering(const Call& call, const std::function<Steering::Task(Steering&)>& start) {
     std::optional<serve::SteeringAnswer> answer;
     auto job = [&, task = Steering::Task()]() mutable {
@@ -163,7 +164,8 @@ Reply get_events(const Call& call) {
 }
 
 Reply get_metrics(const Call& call) {
-    // Anybody may ask. One scrape at a time leaves the simulation its turns.
+    // This route needs no token, so anybody can call it. Allow only one scrape at a time, so that
+    // scrapes cannot starve the simulation.
     static std::timed_mutex scraping;
     std::unique_lock lock(scraping, std::defer_lock);
     while (!lock.try_lock_for(std::chrono::milliseconds(100))) {
@@ -277,7 +279,8 @@ constexpr Route kRoutes[] = {
 };
 // clang-format on
 
-/// Returns the text in place of the route's "{id}", empty if it has none; none for another path.
+/// Matches `path` against the route, and returns the text that takes the place of "{id}". The text
+/// is empty if the route has no "{id}". Returns std::nullopt if the path does not match.
 std::optional<std::string> id_text_in(const std::string& path, const Route& route) {
     const std::size_t brace = route.path.find('{');
     if (brace == route.path.npos) return path == route.path ? std::optional("") : std::nullopt;

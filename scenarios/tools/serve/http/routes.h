@@ -18,24 +18,25 @@ class Steering;
 
 namespace assize::scenarios::http {
 
-/// The session behind the routes. Only jobs of the mailbox may use `steering` and `report`.
+/// The session that the routes operate on. Only mailbox jobs may use `steering` and `report`.
 struct Api {
     serve::Mailbox& mailbox;
     serve::Steering& steering;
     serve::LiveReport& report;
 };
 
-/// A request that fits its route.
+/// A request that has been validated against its route.
 struct Call {
     const Api& api;
     const Request& request;
-    Json parameters;  // Those of the path and the query, with the types of the route.
-    Json body;        // An object.
+    /// The path and query parameters, converted to the types that the route declares.
+    Json parameters;
+    Json body;  // Always a JSON object.
 };
 
-/// The members of a JSON object, such as "id:integer reason:string?". The types are those of JSON
-/// Schema, or "any"; `?` means that the member may be missing or null. "[...]" is an array of
-/// such objects, and "Fault" is a [[fault]].
+/// Describes the members of a JSON object, such as "id:integer reason:string?". A type is a JSON
+/// Schema type or "any". A `?` means that the member may be missing or null. "[...]" is an array of
+/// objects, and "Fault" is a [[fault]].
 using Shape = std::string_view;
 
 struct ShapeMember {
@@ -45,30 +46,34 @@ struct ShapeMember {
 };
 std::vector<ShapeMember> members_of(Shape shape);
 
-/// One row of the table from which the server and its OpenAPI document are made.
+/// One route of the HTTP API. The server and its OpenAPI document are both built from the table of
+/// routes.
 struct Route {
     std::string_view method;
     std::string_view path;  // May end in "{id}".
     std::string_view name;  // OpenAPI's operationId.
     std::string_view summary;
     bool needs_token = true;
-    Shape parameters = "";  // Of the path and the query.
+    Shape parameters = "";  // The path and query parameters.
     Shape body = "";
     Shape reply = "";
     std::string_view reply_type = kJsonType;
     Reply (*handle)(const Call&);
 };
 
-/// Returns the document of OpenAPI 3.1 for these routes.
+/// Returns the OpenAPI 3.1 document for these routes.
 Json openapi_of(std::span<const Route> routes);
 
-/// Returns the routes of docs/control.md. Their handlers run on the threads of connections.
+/// Returns all routes (see docs/control.md). Each handler runs on the thread of its connection.
 std::span<const Route> all_routes();
 
-/// Returns the reply to a request that is not admitted or has no route. Does not use its body.
+/// Returns an error response if the request is not allowed or matches no route. Does not read the
+/// body of the request.
 std::optional<Reply> refusal_of(const Request& request, const Access& access);
 
-/// Returns the reply of the route, or one with status 400. Requires: refusal_of() returned none.
+/// Calls the handler of the route and returns its response. Returns a 400 response if the request
+/// is invalid.
+/// Requires: refusal_of() returned std::nullopt for the request.
 Reply answer(const Request& request, const Api& api);
 
 }  // namespace assize::scenarios::http

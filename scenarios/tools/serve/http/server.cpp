@@ -28,11 +28,13 @@ namespace assize::scenarios::http {
 namespace {
 
 constexpr sim::Duration kIdleTimeMax = sim::Duration::seconds(60);
-constexpr sim::Duration kTransferTimeMax = sim::Duration::seconds(10);  // A request, or a reply.
+/// The maximum time to transfer one request or one response.
+constexpr sim::Duration kTransferTimeMax = sim::Duration::seconds(10);
 constexpr sim::Duration kLingerTime = sim::Duration::seconds(1);
 
-/// Renames the headers that make the library do work without a bound: a recursive regular
-/// expression, many copies of a reply, compression, decompression and the parsing of forms.
+/// Renames the headers that would make cpp-httplib do an unbounded amount of work, so that the
+/// library ignores them. These headers can cause a recursive regular expression match, many copies
+/// of a response, compression, decompression or the parsing of forms.
 void hide_costly_headers(std::string& text, std::size_t head_size) {
     for (std::size_t end = text.find('\n'); end < head_size; end = text.find('\n', end + 1)) {
         for (const std::string_view name :
@@ -44,23 +46,26 @@ void hide_costly_headers(std::string& text, std::size_t head_size) {
 
 }  // namespace
 
-/// The socket of one client, as cpp-httplib reads it. The library limits neither the size of a
-/// request nor its total time, so this class does. One thread uses it, except for interrupt().
+/// The socket of one client, wrapped as a stream for cpp-httplib. This class limits the size and
+/// the total time of a request, because the library does not. Only interrupt() may be called from
+/// another thread.
 class Connection final : public httplib::Stream {
 public:
-    /// Requires: the socket does not block.
+    /// Requires: the socket is non-blocking.
     explicit Connection(OwnedDescriptor socket) : socket_(std::move(socket)) {}
 
-    /// Waits for the head of the next request, and then allows read() to return it and a body of
-    /// kBodyBytesMax. Returns false if the connection has ended or was idle for too long.
+    /// Waits for the headers of the next request. Afterwards, read() may return these headers and a
+    /// body of up to kBodyBytesMax bytes. Returns false if the connection has ended or was idle for
+    /// too long.
     bool await_request();
-    /// Returns true if the request was cut off because of its size.
+    /// Returns true if the request was cut off because it was too large.
     bool is_too_large() const { return is_too_large_; }
-    /// Returns true if the client has closed its side, or after interrupt().
+    /// Returns true if the client has closed its side of the connection, or if interrupt() was
+    /// called.
     bool is_abandoned() const;
-    /// Ends the connection, in a way that lets the client read the last reply.
+    /// Closes the connection gracefully, so that the client can still read the last response.
     void finish();
-    /// Makes each present and future wait fail. A reply that needs no wait is still sent.
+    /// Makes all current and future waits fail. A response is still sent if that needs no waiting.
     void interrupt();
 
     ssize_t read(char* bytes, std::size_t size) override;
@@ -70,22 +75,24 @@ public:
     bool is_writable() const override { return true; }
     void get_remote_ip_and_port(std::string&, int&) const override {}
     void get_local_ip_and_port(std::string&, int&) const override {}
-    /// The library only compares it with the limit of select(), which is not used here.
+    /// Returns a dummy value. The library only compares the socket with the descriptor limit of
+    /// select(), and this class does not use select().
     socket_t socket() const override { return INVALID_SOCKET; }
 
 private:
     void allow(sim::Duration time);
-    /// Returns the events that have occurred, or 0 when the allowed time has passed.
+    /// Returns the poll() events that have occurred, or 0 if the deadline has passed.
     int await(short events) const;
     bool receive();
 
     OwnedDescriptor socket_;
     std::string received_;
-    std::size_t taken_ = 0;     // The bytes of received_ that read() has returned.
-    std::size_t readable_ = 0;  // The bytes that read() may still return for this request.
+    std::size_t taken_ = 0;  // The number of bytes in received_ that read() has returned.
+    // The number of bytes that read() may still return for this request.
+    std::size_t readable_ = 0;
     bool is_too_large_ = false;
     Stopwatch clock_;
-    sim::Duration deadline_ = sim::Duration::zero();  // On clock_.
+    sim::Duration deadline_ = sim::Duration::zero();  // Measured on clock_.
     std::atomic<bool> is_interrupted_ = false;
 };
 
@@ -129,7 +136,8 @@ bool Connection::is_abandoned() const {
 }
 
 void Connection::finish() {
-    // Closing a socket with unread bytes resets it, and the reset can overtake the reply.
+    // Read the remaining bytes first. Closing a socket with unread bytes resets the connection, and
+    // the client could then lose the response.
     shutdown(socket_.get(), SHUT_WR);
     allow(kLingerTime);
     for (std::size_t rounds = 0; rounds < 1000 && receive(); ++rounds) received_.clear();
@@ -176,13 +184,15 @@ struct Visitor {
 
 namespace {
 
-/// The page is one file. It has no markup from the cluster, and this policy is the second defence.
+/// The content security policy of the live page, which is a single file. The page never inserts
+/// markup from the cluster, so this policy is only a second line of defence.
 constexpr const char* kContentPolicy =
     "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; "
     "connect-src 'self'; img-src data:; base-uri 'none'; form-action 'none'; "
     "frame-ancestors 'none'";
 
-/// The library passes nothing of ours to its handlers.
+/// The connection that this thread serves. It is a thread-local variable because the library cannot
+/// pass our own data to handlers.
 thread_local Visitor* current_visitor = nullptr;
 
 Request request_of(const httplib::Request& from) {
@@ -220,7 +230,8 @@ Reply too_large_reply() {
                                         kHeadBytesMax, kBodyBytesMax));
 }
 
-/// Leaves most descriptors to the clients of the brokers.
+/// Returns the maximum number of HTTP connections. The limit leaves most file descriptors for Kafka
+/// clients.
 std::size_t visitors_allowed() {
     rlimit files{};
     getrlimit(RLIMIT_NOFILE, &files);
@@ -233,7 +244,8 @@ std::size_t visitors_allowed() {
 class HttpProtocol final : private httplib::Server {
 public:
     HttpProtocol(const Access& access, const Api& api) : access_(access), api_(api) {
-        svr_sock_ = 0;  // Without a socket of its own the library sends no streams.
+        // The library sends streamed responses only if it seems to have a server socket.
+        svr_sock_ = 0;
         set_keep_alive_max_count(1'000'000);
         set_default_headers({{"Content-Security-Policy", kContentPolicy},
                              {"X-Content-Type-Options", "nosniff"},
@@ -261,12 +273,12 @@ public:
         });
     }
 
-    /// Answers one request. Returns true if another may follow.
+    /// Serves one request. Returns true if the connection can be used for another request.
     bool exchange(Visitor& visitor) {
         current_visitor = &visitor;
         visitor.is_at_end_of_request = false;
         bool closes = false;
-        // Without a length the library would read a body until the connection ends.
+        // Without Content-Length, the library would read a body until the connection ends.
         const auto add_length = [](httplib::Request& in) {
             if (!in.has_header("Content-Length")) in.set_header("Content-Length", "0");
         };
@@ -275,7 +287,8 @@ public:
     }
 
 private:
-    /// Answers all requests but an admitted POST, whose body the library has yet to read.
+    /// Called when the headers have been read. Responds to every request except an allowed POST,
+    /// because the library must read the body of a POST first.
     HandlerResponse on_head(const httplib::Request& in, httplib::Response& out) const {
         const Request request = request_of(in);
         const auto length =
@@ -297,7 +310,7 @@ class Server::Threads {
 public:
     Threads(serve::ListeningPort port, Access access, Api api)
         : port_(std::move(port)), access_(std::move(access)), api_(std::move(api)) {
-        // A thread inherits the mask of the one that starts it.
+        // Block all signals while the thread starts, because a new thread inherits the signal mask.
         sigset_t all;
         sigset_t before;
         sigfillset(&all);
@@ -323,7 +336,7 @@ private:
             if (auto socket = port_.accept()) {
                 admit(std::move(*socket));
             } else if (is_waiting && !is_ending_) {
-                poll(nullptr, 0, kCleanUpMs);  // The process has no descriptor left.
+                poll(nullptr, 0, kCleanUpMs);  // The process has run out of file descriptors.
             }
         }
         visitors_.clear();
@@ -361,7 +374,8 @@ private:
 };
 
 Server::Server(serve::ListeningPort port, Access access, Api api) {
-    // The library ignores SIGPIPE for the whole process, and COMMAND would inherit that.
+    // Restore the SIGPIPE handler afterwards. The library ignores SIGPIPE for the whole process,
+    // and COMMAND would inherit that setting.
     struct sigaction before = {};
     sigaction(SIGPIPE, nullptr, &before);
     threads_ = std::make_unique<Threads>(std::move(port), std::move(access), std::move(api));

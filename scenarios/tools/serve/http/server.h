@@ -8,15 +8,16 @@
 
 namespace assize::scenarios::http {
 
-/// Answers the routes on a port, with one thread for each connection. Its threads take no signals.
+/// Serves the HTTP API on a port, with one thread for each connection. These threads block all
+/// signals.
 ///
-/// The number of connections is limited. A new one replaces the one that has been without a request
-/// for the longest time, and first those that never showed the token.
+/// The number of connections is limited. At the limit, a new connection replaces the connection
+/// that has been idle longest. Connections that never sent the token are replaced first.
 class Server {
 public:
-    /// Requires: the objects in `api` outlive this one.
+    /// Requires: the objects in `api` outlive the server.
     Server(serve::ListeningPort port, Access access, Api api);
-    /// Closes the mailbox, and ends all connections. Waits for no client.
+    /// Closes the mailbox and all connections. Does not wait for any client.
     ~Server();
 
 private:

@@ -80,7 +80,8 @@ void ClientSocket::flush() {
         model::wire::Bytes& next = out_.front();
         const ssize_t count = ::send(socket_.get(), next.data(), next.size(), MSG_NOSIGNAL);
         if (count < 0) {
-            if (errno != EAGAIN && errno != EINTR) out_.clear();  // receive() finds the end.
+            // After an error, drop the output. receive() will detect that the connection has ended.
+            if (errno != EAGAIN && errno != EINTR) out_.clear();
             return;
         }
         next = next.slice(static_cast<std::size_t>(count));

@@ -14,15 +14,15 @@
 
 namespace assize::scenarios::serve {
 
-/// Whether a connection may begin with a word such as ZooKeeper's `ruok`, in place of a size. All
-/// bytes that have arrived then count as one frame.
+/// Whether a connection may start with a word such as ZooKeeper's `ruok`, instead of a frame size.
+/// If it does, all bytes received so far count as one frame.
 enum class Words : bool { kRefused, kAccepted };
 
-/// The socket of a real client, with its buffers. No function waits. Memory grows with the bytes
-/// that have arrived, not with the size that a frame claims.
+/// The socket of a real client, with its buffers. No method blocks. Memory use grows with the bytes
+/// that have arrived, and not with the size that a frame declares.
 class ClientSocket {
 public:
-    /// With `tls`, frames are the decrypted bytes.
+    /// If `tls` is set, the socket decrypts incoming bytes and encrypts outgoing bytes.
     ClientSocket(OwnedDescriptor socket, std::size_t request_bytes_max,
                  Words words = Words::kRefused, const TlsContext& tls = nullptr)
         : socket_(std::move(socket)), request_bytes_max_(request_bytes_max), words_(words) {
@@ -32,24 +32,27 @@ public:
     void set_request_bytes_max(std::size_t bytes) { request_bytes_max_ = bytes; }
     const std::optional<TlsSession>& tls() const { return tls_; }
 
-    /// Returns the events to poll for. It does not read far beyond a frame that was not taken.
+    /// Returns the events to poll for. The socket stops reading ahead while a complete frame is
+    /// waiting to be taken.
     pollfd interest() const;
-    /// Reads and writes, after poll() has returned these events.
+    /// Reads and writes as far as possible. `events` are the events that poll() returned.
     void on_ready(short events);
 
     bool has_frame() const;
-    /// Returns the next frame with its size. Requires: has_frame().
+    /// Returns the next frame, including its size prefix.
+    /// Requires: has_frame() is true.
     model::wire::Bytes take_frame();
     void send(model::wire::Bytes bytes);
     /// Makes the destructor reset the connection.
     void reset_on_close();
 
     bool has_bad_size() const { return next_size() > request_bytes_max_; }
-    /// True if the unread bytes begin like a handshake of TLS.
+    /// Returns true if the unread bytes look like the start of a TLS handshake.
     bool has_tls_record() const { return next_size() >> 16 == 0x1603; }
     bool has_half_frame() const { return unread() > 0 && !has_frame(); }
     bool has_unsent() const { return !out_.empty(); }
-    /// True once a byte has arrived, and once a frame was taken.
+    /// These methods return true once any byte has arrived, and once any frame was taken,
+    /// respectively.
     bool has_received_bytes() const { return has_received_bytes_; }
     bool has_received_frame() const { return has_received_frame_; }
     /// True if the client has closed or reset the connection.
@@ -58,7 +61,7 @@ public:
 
 private:
     std::size_t unread() const { return in_.size() - taken_; }
-    /// Returns the size that the next frame claims, or 0 if that is not known yet.
+    /// Returns the size that the next frame declares, or 0 if the size has not arrived yet.
     std::size_t next_size() const;
     void receive();
     void flush();
@@ -68,7 +71,7 @@ private:
     Words words_;
     std::optional<TlsSession> tls_;
     std::vector<std::byte> in_;
-    std::size_t taken_ = 0;  // Bytes at the front of in_.
+    std::size_t taken_ = 0;  // The number of bytes at the front of in_ that were already taken.
     std::deque<model::wire::Bytes> out_;
     bool has_received_bytes_ = false;
     bool has_received_frame_ = false;

@@ -17,23 +17,25 @@
 namespace assize::scenarios::serve {
 
 enum class Freshness : std::uint8_t {
-    kExact,   // All is decided now, in a time that is linear in the records.
-    kRecent,  // For callers that ask all the time: it takes a bounded share of real time.
+    kExact,  // Recomputes the whole verdict now. The time is linear in the number of records.
+    /// May return a cached verdict, so that frequent callers use only a bounded share of real time.
+    kRecent,
 };
 
-/// The verdict and the timeline of a session that is still running, as the JSON texts of
-/// docs/control.md. Asking changes neither the trace nor the final verdict.
-/// Requires: it is asked on the simulation's thread, between two events of an attached run.
+/// Provides the verdict and the timeline of a running session, in the JSON formats of
+/// docs/control.md. Queries change neither the trace nor the final verdict.
+/// Requires: queries run on the simulation thread, between two events of an attached run.
 class LiveReport {
 public:
     using Event = reports::LiveEvent;
     using Summarize = std::function<reports::RunSummary(const RunResult&)>;
-    using Complete = std::function<void(checkers::Verdict&)>;  // Adds what checkers do not see.
+    /// A function that adds to a verdict the results that the checkers cannot see.
+    using Complete = std::function<void(checkers::Verdict&)>;
 
-    /// A recent verdict is renewed when this many times its cost have passed.
+    /// A cached verdict is recomputed after kPauseFactor times the time that it took to compute.
     static constexpr std::int64_t kPauseFactor = 30;
-    /// With more acknowledged and delivered records, a recent verdict renews only losses and
-    /// invariants, so that it never stops the simulation for long.
+    /// Above this number of acknowledged and delivered records, Freshness::kRecent updates only
+    /// losses and invariants, so that it never blocks the simulation for long.
     static constexpr std::int64_t kRecentRecordsMost = 100'000;
 
     LiveReport(Summarize summarize, Complete complete)
@@ -41,15 +43,16 @@ public:
     LiveReport(const LiveReport&) = delete;
     LiveReport& operator=(const LiveReport&) = delete;
 
-    /// Forgets the run before, and follows the one with this trace.
+    /// Forgets the previous run, and starts to follow the run that has this trace.
     void attach(const sim::Trace& trace, reports::OutlineRecorder& outline);
-    /// Gives it the rest of that run.
+    /// Attaches the remaining state of the run whose trace was attached.
     void attach(RunSoFar& run) { run_ = &run; }
 
     std::string verdict(Freshness freshness);
-    /// Returns the key events after the one with that id, all spans, and the plots.
+    /// Returns the key events after the event with the id `after`, and all spans and plots.
     std::string timeline(std::uint64_t after) const;
-    /// Returns the same key events. It costs next to nothing if there are none.
+    /// Returns only the key events that timeline() would return. This is cheap if there are no new
+    /// events.
     std::vector<Event> events_after(std::uint64_t after) const {
         return reports::live_events(*timeline_, after);
     }
@@ -57,11 +60,11 @@ public:
 private:
     struct LastAnswer {
         std::string json = {};
-        std::int64_t due_ns = 0;  // Real time, by `stopwatch_`.
+        std::int64_t due_ns = 0;  // Real time, measured by `stopwatch_`.
         std::vector<std::uint64_t> story_ids = {};
         reports::EventLog story = {};
 
-        // The last decision that searched all records.
+        // The last verdict that was computed from all records.
         std::optional<checkers::VerdictSoFar> searched = std::nullopt;
         std::int64_t searched_at_ns = 0;  // Virtual time.
         std::int64_t search_due_ns = 0;

@@ -13,10 +13,12 @@ using namespace sim::literals;
 
 namespace {
 
-constexpr sim::Duration kLagMax = 100_ms;  // Real time.
-/// The real time after which the runner looks at its limits, and the session at its end.
+/// The largest lag that the simulation catches up in one step, in real time.
+constexpr sim::Duration kLagMax = 100_ms;
+/// run_until() returns after this much real time, so that the runner can check its limits and the
+/// session can check whether it has ended.
 constexpr sim::Duration kCallMax = 10_ms;
-/// The limit for reading the last requests of clients when the session is over.
+/// The maximum time for reading the last requests of clients after the session has ended.
 constexpr sim::Duration kLastRequests = 500_ms;
 
 sim::Duration scaled_by(sim::Duration duration, double factor) {
@@ -38,9 +40,10 @@ void LiveSource::on_ready(Gateway& gateway) {
     is_resetting_ = false;
     over_since_.reset();
     behind_most_ = 0_ns;
-    sockets_.deliver(gateway);  // After a reset, the ports listen again.
+    sockets_.deliver(gateway);  // This makes the ports listen again after a reset.
     options_.on_ready();
-    prctl(PR_SET_TIMERSLACK, 1UL);  // By default each sleep is 50 us longer.
+    // By default, Linux lets each sleep last up to 50 us longer than requested.
+    prctl(PR_SET_TIMERSLACK, 1UL);
     set_pace({.speed = pace_.speed, .is_paused = std::exchange(options_.starts_paused, false)});
 }
 
@@ -49,7 +52,8 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     limit_lag(simulation.now());
 
     if (has_to_end(simulation.now())) {
-        sockets_.wait(gateway, mailbox_.descriptor(), 0_ns);  // Some may have just been closed.
+        // Poll once more, because some connections may just have been closed.
+        sockets_.wait(gateway, mailbox_.descriptor(), 0_ns);
         connections_at_end_ = sockets_.connections();
         for (Input& input : options_.take_report(!is_resetting_)) enter(std::move(input));
         enter({Input::Kind::kEnd});
@@ -100,21 +104,22 @@ void LiveSource::set_pace(ClockPace pace) {
     limited_at_ = 0_ns;
 }
 
-/// Moves origin_, so that the simulation has at most kLagMax to run at once, and regains what it
-/// has lost by that at twice the pace.
+/// Moves origin_ so that the simulation never has more than kLagMax to catch up in one step. The
+/// time that is lost this way is regained later, by running at twice the speed.
 void LiveSource::limit_lag(sim::Instant now) {
     const auto elapsed = sim::Duration::nanoseconds(clock_.elapsed_ns());
     const sim::Duration since = elapsed - std::exchange(limited_at_, elapsed);
     const sim::Duration excess = due() - now - scaled_by(kLagMax, pace_.speed);
     const sim::Duration lost = std::max(excess, 0_ns - std::min(since, behind_));
     origin_ = origin_ - lost;
-    if (pace_.speed != 1) return;  // At any other speed the date is wrong anyway.
+    // At other speeds, the simulated date differs from the real date anyway.
+    if (pace_.speed != 1) return;
     behind_ = behind_ + lost;
     behind_most_ = std::max(behind_most_, behind_);
 }
 
 sim::Duration LiveSource::patience() const {
-    constexpr sim::Duration kLongest = 1'000'000_s;  // The product must not overflow.
+    constexpr sim::Duration kLongest = 1'000'000_s;  // Prevents an overflow in the multiplication.
     return scaled_by(std::min(options_.stuck_after, kLongest), speed_most_);
 }
 
@@ -127,7 +132,7 @@ bool LiveSource::has_to_end(sim::Instant now) {
     if (is_resetting_) return true;
     if (!over_since_) {
         if (options_.is_over()) over_since_ = now;
-        // This precedes the ends of all connections that the signal causes.
+        // Record kStop first, before the signal causes any connection to close.
         if (!is_stopping_ && options_.is_stopping()) {
             is_stopping_ = true;
             const auto ms =

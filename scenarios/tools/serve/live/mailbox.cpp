@@ -12,12 +12,13 @@
 
 namespace assize::scenarios::serve {
 
-/// The mutex is held while a job runs, so a posting thread never sees a job half done.
+/// The state that the threads share. The mutex is held while a job runs, so the thread that posted
+/// a job never sees the job half done.
 struct Mailbox::Shared {
     struct Posted {
         Job job;
         bool is_abandoned = false;
-        std::optional<bool> is_done = std::nullopt;  // None while it is in `jobs`.
+        std::optional<bool> is_done = std::nullopt;  // Empty while the job is in `jobs`.
         std::condition_variable ended = {};
 
         void end(bool done) {
@@ -30,7 +31,7 @@ struct Mailbox::Shared {
     std::mutex mutex;
     std::vector<Posted*> jobs;
     std::atomic<bool> has_jobs = false;
-    bool is_woken = false;  // The descriptor is readable.
+    bool is_woken = false;  // True while the wake-up descriptor is readable.
     bool is_closed = false;
 };
 

@@ -7,31 +7,32 @@
 
 namespace assize::scenarios::serve {
 
-/// Passes jobs from other threads to the thread of the simulation, which alone may touch it.
+/// Passes jobs from other threads to the simulation thread, which is the only thread that may
+/// access the simulation.
 class Mailbox {
 public:
-    /// Returns true if it is done. Otherwise it stays parked, and is called again by each
-    /// run_jobs(). It is called and destroyed by the thread of the simulation.
+    /// A job returns true when it is done. Otherwise it stays in the mailbox, and each run_jobs()
+    /// calls it again. Jobs are called and destroyed on the simulation thread.
     using Job = std::function<bool()>;
 
     Mailbox();
     ~Mailbox();
 
-    // --- For other threads.
+    // --- These methods are called by other threads.
 
-    /// Waits until the job is done, so that it may refer to the caller's variables. Returns false
-    /// if it was dropped: by close(), or since `is_abandoned`, which is called now and then,
-    /// returned true.
+    /// Posts a job and blocks until the job is done, so the job may refer to the caller's
+    /// variables. Calls `is_abandoned` periodically while it waits. Returns false if the job was
+    /// dropped, because close() was called or `is_abandoned` returned true.
     bool run(Job job, const std::function<bool()>& is_abandoned);
     bool is_closed() const;
 
-    // --- For the thread of the simulation.
+    // --- These methods are called by the simulation thread.
 
     /// Returns a descriptor that is readable while there are new jobs.
     int descriptor() const { return wake_.get(); }
-    /// Calls each job once, oldest first. Costs one atomic load if there is none.
+    /// Calls each job once, oldest first. If there are no jobs, this costs only one atomic load.
     void run_jobs();
-    /// Drops all jobs, and all later ones.
+    /// Drops all current jobs, and all jobs that are posted later.
     void close();
 
 private:

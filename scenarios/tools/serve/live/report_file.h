@@ -9,10 +9,11 @@
 
 namespace assize::scenarios::serve {
 
-/// The file ASSIZE_REPORT, to which COMMAND appends lines, as inputs of the kind kReport.
+/// Reads the report file (ASSIZE_REPORT), to which COMMAND appends lines. New lines become inputs
+/// of the kind kReport.
 class ReportFile {
 public:
-    /// Creates the file, empty. Check is_open().
+    /// Creates an empty file. Call is_open() to check whether this succeeded.
     explicit ReportFile(const std::filesystem::path& path);
     /// Removes the file if nothing was reported.
     ~ReportFile();
@@ -24,7 +25,8 @@ public:
     const std::filesystem::path& path() const { return path_; }
 
     enum class Command : std::uint8_t { kRuns, kStopped, kSucceeded };
-    /// Returns the whole lines that are new. After the end of COMMAND it also returns the rest.
+    /// Returns inputs for the complete lines that were added since the last call. After COMMAND has
+    /// ended, also returns an incomplete last line.
     std::vector<Input> take(Command command);
 
 private:
@@ -32,8 +34,8 @@ private:
     bool is_open_;
     bool has_grown_ = false;
     std::uintmax_t position_ = 0;
-    std::string begun_;       // A line without its end.
-    std::uint32_t line_ = 1;  // Its number.
+    std::string begun_;       // The start of a line whose end has not been written yet.
+    std::uint32_t line_ = 1;  // The number of the next line to return.
 };
 
 }  // namespace assize::scenarios::serve

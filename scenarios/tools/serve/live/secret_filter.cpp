@@ -20,9 +20,10 @@ namespace {
 namespace security = model::security;
 namespace wire = model::wire;
 
-/// No plan has this text as a password, since it is not a stand-in.
+/// Replaces an unknown secret. This text is not a stand-in, so it matches no password of any plan.
 constexpr std::string_view kUnknownSecret = "[unknown]";
-/// A random nonce can contain a shorter password by chance.
+/// A SCRAM message is searched only for passwords of at least this length, because its random nonce
+/// can contain a shorter password by chance.
 constexpr std::size_t kUnlikelyBytes = 8;
 
 bool is_allowed(const SessionSecrets::Salting& salting) {
@@ -38,7 +39,8 @@ std::string salt_with(const SessionSecrets::Salting& salting, std::string_view p
     return security::salted_password(mechanism, password, salt, iterations);
 }
 
-/// The token is "authzid NUL user NUL password". A malformed one keeps only its number of parts.
+/// Hides the secrets in a SASL/PLAIN token, which has the form "authzid NUL user NUL password". If
+/// the token is malformed, only its number of parts is preserved.
 std::string hide_plain(std::string_view token, SessionSecrets& secrets) {
     const auto separators = std::ranges::count(token, '\0');
     if (separators != 2) {
@@ -74,7 +76,8 @@ void hide_salted_passwords(wire::AlterUserScramCredentialsRequest& request,
     }
 }
 
-/// Returns the frame of the request after `change`, or none if the request is malformed.
+/// Decodes the request, applies `change`, and returns the encoded frame. Returns std::nullopt if
+/// the request is malformed.
 template <class Request>
 std::optional<wire::Bytes> rewritten(const wire::RequestHeader& header, wire::Reader& body,
                                      const auto& change) {
@@ -84,7 +87,7 @@ std::optional<wire::Bytes> rewritten(const wire::RequestHeader& header, wire::Re
     return wire::Bytes(wire::encode_request(header, *request));
 }
 
-/// Returns none unless the frame is a response without an error.
+/// Decodes a response. Returns std::nullopt if the frame is malformed or has an error code.
 template <class Response>
 std::optional<Response> success_in(const wire::Bytes& frame, std::int16_t version) {
     auto response = wire::decode_response_frame<Response>(frame, version);
@@ -163,7 +166,8 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     }
     if (safe) return *safe;
     wire::RequestHeader rest = *header;
-    // A misplaced token can look like a header, but not like one with a known version.
+    // A misplaced token can be mistaken for a header, but not for a header with a known API
+    // version. So if the version is unknown, remove the other fields of the header.
     if (!is_known(key, header->api_version)) rest = {key, header->api_version, 0, std::nullopt};
     wire::Writer writer(encoded_size(rest));
     encode(rest, writer);

@@ -15,7 +15,7 @@
 
 namespace assize::scenarios::serve {
 
-/// The real secrets of a session: those of its plan, and those that clients have set since.
+/// The real secrets of a session. They come from the plan, or clients have set them later.
 class SessionSecrets {
 public:
     explicit SessionSecrets(Secrets passwords, std::set<std::string> users = {})
@@ -23,14 +23,16 @@ public:
 
     Secrets& passwords() { return passwords_; }
     void add_user(const std::string& name) { users_.insert(name); }
-    /// True if the text contains a known password of at least that size. One that is a part of a
-    /// user's name does not count: names are public, and that user must be able to log in.
+    /// Returns true if `text` contains a known password of at least `bytes_min` bytes. A password
+    /// that is part of a user name is ignored, because names are public and that user must be able
+    /// to log in.
     bool is_shown_by(std::string_view text, std::size_t bytes_min = 1) const;
 
-    /// The mechanism, the salt and the iterations of SCRAM.
+    /// The SCRAM mechanism, salt and iteration count.
     using Salting = std::tuple<model::security::Mechanism, std::string, std::int32_t>;
-    /// Returns the stand-in of each known password by its real SaltedPassword.
-    /// Requires: Kafka allows the iterations.
+    /// Returns a table that maps the real SaltedPassword of each known password to the password's
+    /// stand-in (see SecretFilter).
+    /// Requires: Kafka allows the iteration count.
     Secrets::Table& salted(const Salting& salting);
 
 private:
@@ -39,13 +41,17 @@ private:
     std::map<Salting, Secrets::Table> salted_;
 };
 
-/// Translates between the real secrets in the frames of one connection and their stand-ins, before
-/// a request is recorded and after a response has left the simulation. It decides no login: a known
-/// password or its proof becomes that of its stand-in, all others become one that nobody has, and
-/// the simulated broker compares.
+/// Keeps real secrets out of the simulation and the recording, for one connection. The simulation
+/// uses a public placeholder, called a stand-in, for each password. The filter translates a request
+/// before it is recorded, and a response after it has left the simulation.
 ///
-/// Stand-ins are public. So no frame that a broker could read as a token may pass untranslated:
-/// until the login only three APIs pass, and the next frame waits for the answer to a SASL frame.
+/// The filter does not decide whether a login succeeds. It replaces a known password, or a proof of
+/// it, with the stand-in or a proof of the stand-in. It replaces any other password with a value
+/// that no user has. The simulated broker then checks the result.
+///
+/// Because stand-ins are public, every frame that a broker could read as a SASL token must be
+/// translated. Therefore only three APIs pass before the login, and after a SASL frame the next
+/// frame waits for the response.
 class SecretFilter {
 public:
     enum class Login : bool { kNone, kRequired };
@@ -53,15 +59,16 @@ public:
     SecretFilter(SessionSecrets& secrets, Login login)
         : secrets_(secrets), needs_login_(login == Login::kRequired) {}
 
-    /// Returns the frame to record. Of one that a broker refuses by closing the connection, and
-    /// that may hold a secret, at most the header remains. Requires: !waits().
+    /// Returns the translated frame, which is safe to record. If the frame may contain a secret and
+    /// the broker will reject it by closing the connection, at most its header is kept.
+    /// Requires: waits() is false.
     model::wire::Bytes on_request(const model::wire::Bytes& frame);
-    /// Returns the frame for the client.
+    /// Returns the translated frame to send to the client.
     model::wire::Bytes on_response(const model::wire::Bytes& frame);
 
     /// True if a SASL request has no response yet.
     bool waits() const { return awaited_.has_value(); }
-    /// True until the first login on a listener with SASL.
+    /// Returns true if the listener uses SASL and the client has not logged in yet.
     bool needs_login() const { return needs_login_; }
 
 private:
@@ -73,15 +80,16 @@ private:
     bool needs_login_;
     std::optional<model::wire::RequestPeek> awaited_;
 
-    /// One login, from the accepted SaslHandshake to the last token.
+    /// The state of one login, from the accepted SaslHandshake to the last token.
     struct Dialogue {
         model::security::Mechanism mechanism;
         bool has_bare_tokens;
-        std::string client_first = {};  // Without the GS2 header.
+        std::string client_first = {};  // The client's first SCRAM message, without its GS2 header.
         std::string server_first = {};
         std::string real_signature = {};
     };
-    std::optional<Dialogue> offered_;  // Until the broker has answered the SaslHandshake.
+    /// The requested login, until the broker has responded to the SaslHandshake.
+    std::optional<Dialogue> offered_;
     std::optional<Dialogue> dialogue_;
 };
 

@@ -26,7 +26,8 @@ std::string librdkafka_properties(const Settings& settings) {
     return text;
 }
 
-/// Java reads ISO 8859-1 with escape sequences.
+/// Formats a Java properties file. Java reads such files as ISO 8859-1, so special characters are
+/// written as escape sequences.
 std::string java_properties(Settings settings) {
     for (auto& [key, value] : settings) {
         for (const char16_t unit : sim::to_utf16(std::exchange(value, {}))) {
@@ -38,7 +39,8 @@ std::string java_properties(Settings settings) {
     return librdkafka_properties(settings);
 }
 
-/// Returns PEM with its line breaks, which a continued line of a properties file has lost.
+/// Restores the line breaks of a PEM text. They are lost when a properties file uses continuation
+/// lines.
 std::string with_line_breaks(std::string_view pem) {
     constexpr std::string_view kDashes = "-----";
     std::string text;
@@ -88,8 +90,8 @@ sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& serv
     return made;
 }
 
-/// `kind` is "ssl.keystore" or "ssl.truststore". Returns an empty store if the settings name none.
-/// An error begins with the key that causes it.
+/// Loads the store that `settings` name, or returns an empty store if they name no store. `kind` is
+/// "ssl.keystore" or "ssl.truststore". An error message starts with the key of the wrong setting.
 sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& settings,
                                                              const std::string& kind) const {
     std::string unknown;
@@ -127,7 +129,8 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         if (is_locked && settings.contains(opener)) blamed = opener;
         return sim::Failure(blamed + ": " + store.error());
     }
-    // OpenSSL has opened the key of a PKCS#12 file with the password of the store.
+    // OpenSSL opens the key in a PKCS#12 file with the password of the store, so a different key
+    // password must be wrong.
     if (const std::string own = secret("ssl.key.password");
         has_key && !own.empty() && own != password) {
         return sim::Failure("ssl.key.password: it does not open the key in " + origin +
@@ -141,7 +144,8 @@ sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
     const std::string& host) {
     KeyStore own = TRY(store_of(settings, "ssl.keystore"));
     KeyStore trusted = TRY(store_of(settings, "ssl.truststore"));
-    // A keystore may lack its root; the truststore usually has it.
+    // Clients trust the certificates of both stores, because the root certificate may be missing
+    // from the keystore. The truststore usually contains it.
     for (const KeyStore* store : {&own, &trusted}) {
         if (!own.key) break;
         auto& all = for_clients_.certificates;

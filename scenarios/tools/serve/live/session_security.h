@@ -13,20 +13,23 @@ namespace assize::scenarios::serve {
 /// The real keys, certificates and passwords of a session.
 class SessionSecurity {
 public:
-    /// Reads the stores that the brokers' settings name, and makes up the others: an authority, a
-    /// certificate for `host` and this machine, and a password for each user whose own is unknown.
-    /// Requires: `served` comes from with_listeners(), and `secrets` from reading its file.
-    /// Fails: with the setting and the reason, if a store cannot be used.
+    /// Reads the keystores and truststores that the brokers' settings name. Generates whatever is
+    /// missing: a certificate authority, a certificate for `host` and for this machine, and a
+    /// password for each user whose password is unknown.
+    /// Requires: `served` comes from with_listeners(), and `secrets` comes from reading the plan's
+    /// file.
+    /// Fails: a store cannot be used. The message names the setting and the reason.
     static sim::Result<SessionSecurity, std::string> make(const Plan& served, Secrets secrets,
                                                           const std::string& host);
 
     const SocketSecurity& of_sockets() const { return sockets_; }
-    /// True if each port demands a password or a certificate.
+    /// Returns true if every port requires a password or a certificate.
     bool authenticates_all() const { return authenticates_all_; }
 
-    /// Returns a folder with ca.pem, and with java.properties and librdkafka.properties for the
-    /// operator, who is a super user; those of the other users are in users/NAME. Returns null for
-    /// a session without security. Fails: with the file and the error of the system.
+    /// Writes client configuration files to a new folder, and returns the folder. It contains
+    /// ca.pem, and java.properties and librdkafka.properties for the operator, who is a super user.
+    /// The files of other users are in users/NAME. Returns null if the session has no security.
+    /// Fails: a file cannot be written. The message has the file name and the system error.
     sim::Result<PrivateFolder, std::string> write_client_config(
         const std::string& bootstrap_servers) const;
 
@@ -42,8 +45,10 @@ private:
     SocketSecurity sockets_;
     bool authenticates_all_ = true;
     KeyStore authority_;
-    KeyStore for_clients_;              // The certificates that they need to trust.
-    bool issues_certificates_ = false;  // To users, if a broker asks and trusts `authority_`.
+    KeyStore for_clients_;  // The certificates that clients need to trust.
+    /// True if users get client certificates. They do if a broker asks for certificates and trusts
+    /// `authority_`.
+    bool issues_certificates_ = false;
 };
 
 }  // namespace assize::scenarios::serve

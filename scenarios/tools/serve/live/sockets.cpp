@@ -13,7 +13,8 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr std::size_t kBufferedBytesMax = std::size_t{256} << 20;
-/// Further requests of a connection wait in its socket, which slows the client down.
+/// The maximum backlog of one connection. Further requests wait in the socket, which slows the
+/// client down.
 constexpr Backlog kBacklogMax{.requests = 8, .bytes = std::size_t{4} << 20};
 constexpr int kAcceptsAtOnce = 32;
 constexpr sim::Duration kHandshakeTimeout = sim::Duration::seconds(60);
@@ -25,7 +26,7 @@ std::size_t connections_allowed() {
     return std::min(kConnectionsMax, files.rlim_cur / 4 * 3);
 }
 
-/// Returns the explanation for the user, or null if the reason is not one of security.
+/// Returns an explanation for the user, or null if the reason is unrelated to security.
 const char* explanation_of(DropReason reason) {
     switch (reason) {
         case DropReason::kLargeBeforeLogin:
@@ -97,7 +98,8 @@ void Sockets::accept(std::uint8_t port, const Gateway& gateway) {
             inputs_.push_back(
                 {.kind = Input::Kind::kOpen, .socket = last_id_, .detail = port, .copy = copy});
         if (clients_.size() <= clients_max_) continue;
-        // The oldest connection without a request or a login makes room: at the latest the new one.
+        // Drop the oldest connection that has not sent a request or has not logged in. The search
+        // always succeeds, because the new connection is such a connection.
         const auto silent = std::ranges::find_if(clients_, [](const auto& each) {
             return !each.second.socket.has_received_frame() || each.second.needs_login();
         });
@@ -171,7 +173,8 @@ void Sockets::drop(SocketId socket, DropReason reason, const std::string& detail
         security_.on_refused(
             fmt::format("connection ended: {}{}{}", why, detail.empty() ? "" : ": ", detail));
     }
-    // A reset could overtake the alert that tells the client the reason.
+    // Do not reset the connection after a TLS error, because the client could lose the TLS alert
+    // that gives the reason.
     if (detail.empty()) clients_.at(socket).socket.reset_on_close();
     clients_.erase(socket);
 }

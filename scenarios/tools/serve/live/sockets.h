@@ -17,24 +17,28 @@
 
 namespace assize::scenarios::serve {
 
-/// The part of a listener's security that is real.
+/// The security settings of a listener that apply to its real port.
 struct PortSecurity {
     TlsContext tls = nullptr;
-    /// `sasl.server.max.receive.size`; none without SASL.
+    /// The value of `sasl.server.max.receive.size`. Empty if the listener does not use SASL.
     std::optional<std::size_t> bytes_before_login = std::nullopt;
 };
 
 struct SocketSecurity {
-    std::vector<PortSecurity> ports = {};  // Ports beyond these have none.
+    /// One entry for each port. Ports without an entry have no security.
+    std::vector<PortSecurity> ports = {};
     Secrets secrets = {};
     std::set<std::string> users = {};
-    /// Called with the reason, as a sentence, when a connection ends before its login.
+    /// Called when a connection ends before its login. The argument is a sentence with the reason.
     std::function<void(const std::string&)> on_refused = [](const std::string&) {};
 };
 
-/// The real ports and connections of a session. Turns their traffic into inputs of the gateway,
-/// and its outputs into traffic. Limits the number of connections and their memory. TLS ends here:
-/// a connection opens for the gateway after its handshake, and its frames hold no secrets.
+/// The real ports and connections of a session. Turns incoming traffic into inputs for the gateway,
+/// and sends the gateway's outputs to the clients. Limits the number of connections and their
+/// memory.
+///
+/// This class terminates TLS. The gateway sees a connection only after the TLS handshake, and the
+/// frames that it sees contain no secrets.
 class Sockets {
 public:
     /// Takes one port for each listener of the gateway.
@@ -42,12 +46,13 @@ public:
     Sockets(std::vector<ListeningPort> ports, SocketSecurity security,
             std::function<std::uint8_t(int)> copy_at);
 
-    /// Waits until there is an input or the descriptor `other` is readable, but at most for
+    /// Waits until there is an input or the descriptor `other` is readable. Waits for at most
     /// `timeout` of real time.
     void wait(const Gateway& gateway, int other, sim::Duration timeout);
     /// Returns the inputs since the last call.
     std::vector<Input> take_inputs() { return std::exchange(inputs_, {}); }
-    /// Passes the gateway's outputs to the clients. A port listens while its simulated one does.
+    /// Sends the gateway's outputs to the clients. Also makes each real port listen exactly while
+    /// its simulated port listens.
     void deliver(Gateway& gateway);
     /// Closes all connections, and forgets their inputs.
     void close_all() {
@@ -63,8 +68,8 @@ private:
     struct Client {
         ClientSocket socket;
         std::uint8_t port;
-        std::optional<SecretFilter> filter;  // None for ZooKeeper.
-        /// The deadline of its TLS handshake; none once the gateway knows the connection.
+        std::optional<SecretFilter> filter;  // Empty for a ZooKeeper connection.
+        /// The deadline of the TLS handshake. Empty once the connection is open in the gateway.
         std::optional<sim::Instant> opens_by;
         std::uint8_t copy;
 

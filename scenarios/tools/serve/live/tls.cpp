@@ -12,7 +12,8 @@ namespace assize::scenarios::serve {
 namespace {
 
 sim::WallInstant instant_of(const ASN1_TIME* time) {
-    constexpr std::int64_t kDaysMax = 100'000;  // Nanoseconds since 1970 end in the year 2262.
+    // A 64-bit count of nanoseconds since 1970 overflows in the year 2262.
+    constexpr std::int64_t kDaysMax = 100'000;
     const std::unique_ptr<ASN1_TIME, decltype(&ASN1_TIME_free)> origin(ASN1_TIME_set(nullptr, 0),
                                                                        ASN1_TIME_free);
     int days = 0;
@@ -23,7 +24,7 @@ sim::WallInstant instant_of(const ASN1_TIME* time) {
     return sim::WallInstant::at(sim::Duration::seconds(std::int64_t{days} * 86'400 + seconds));
 }
 
-/// Appends the content of a memory BIO.
+/// Moves the content of the memory BIO `from` to the end of `to`.
 void drain(BIO* from, auto& to) {
     const std::size_t before = to.size();
     to.resize(before + BIO_ctrl_pending(from));
@@ -55,7 +56,7 @@ sim::Result<TlsContext, std::string> make_tls_context(const KeyStore& own, const
     for (const auto& each : trusted.certificates) {
         X509_STORE_add_cert(SSL_CTX_get_cert_store(raw), each.get());
     }
-    // Java trusts each certificate of a truststore, also one that is not a root.
+    // Java trusts every certificate in a truststore, even if it is not a root. Do the same.
     X509_STORE_set_flags(SSL_CTX_get_cert_store(raw), X509_V_FLAG_PARTIAL_CHAIN);
     const int need = client_auth == SslClientAuth::kRequired ? SSL_VERIFY_FAIL_IF_NO_PEER_CERT : 0;
     SSL_CTX_set_verify(raw, SSL_VERIFY_PEER | need, nullptr);
@@ -105,7 +106,8 @@ void TlsSession::note_failure() {
 }
 
 std::vector<std::byte> TlsSession::encrypt(std::span<const std::byte> plain) {
-    constexpr std::size_t kPartBytes = 64 * 1024;  // A BIO keeps the memory of its largest content.
+    // Encrypt in small parts, because a BIO never releases the memory that it has allocated.
+    constexpr std::size_t kPartBytes = 64 * 1024;
     std::vector<std::byte> encrypted;
     encrypted.reserve(plain.size() + plain.size() / 256 + 64);
     do {
@@ -125,7 +127,7 @@ std::optional<model::security::Certificate> TlsSession::client_certificate() con
                                              .not_before = instant_of(X509_get0_notBefore(real)),
                                              .not_after = instant_of(X509_get0_notAfter(real))};
     const std::unique_ptr<BIO, decltype(&BIO_free)> text(BIO_new(BIO_s_mem()), BIO_free);
-    // Java does not escape the bytes of UTF-8.
+    // Do not escape UTF-8 bytes, because Java does not escape them.
     X509_NAME_print_ex(text.get(), X509_get_subject_name(real), 0,
                        XN_FLAG_RFC2253 & ~ASN1_STRFLGS_ESC_MSB);
     drain(text.get(), certificate.subject);

@@ -41,10 +41,10 @@ constexpr auto kStepApis = std::to_array<wire::ApiKey>({
     wire::ApiKey::kLeaveGroup,
 });
 
-/// A copy that has fetched within this time still reads.
+/// A copy of the application counts as still reading if it has fetched within this time.
 constexpr sim::Duration kFetchPause = sim::Duration::seconds(10);
 
-/// Calls `visit` with the request, if it is a valid one of these types.
+/// Decodes the request and passes it to `visit`, if it is valid and its type is one of `Requests`.
 template <class... Requests, class Visit>
 void visit_request(const wire::RequestHeader& header, wire::Reader body, Visit visit) {
     const auto as = [&]<class Request>(std::type_identity<Request>) {
@@ -54,7 +54,8 @@ void visit_request(const wire::RequestHeader& header, wire::Reader body, Visit v
     (as(std::type_identity<Requests>()), ...);
 }
 
-/// Returns the first error of a response about a transaction; none if it is another, or invalid.
+/// Returns the first error code in the response to a transactional request. Returns std::nullopt if
+/// the response is invalid or belongs to another API.
 std::optional<wire::ErrorCode> transaction_error_in(const wire::RequestHeader& header,
                                                     wire::Reader& body) {
     const auto of_whole = [](const auto& response) {
@@ -80,7 +81,8 @@ std::optional<wire::ErrorCode> transaction_error_in(const wire::RequestHeader& h
     }
 }
 
-/// Kafka's clients also repeat a request after CONCURRENT_TRANSACTIONS.
+/// Returns true if a client does not retry after this error. Kafka's clients retry after
+/// CONCURRENT_TRANSACTIONS too, although that error is not marked as retriable.
 bool is_final_error(wire::ErrorCode error) {
     return is_error(error) && !is_retriable(error) &&
            error != wire::ErrorCode::kConcurrentTransactions;
@@ -135,7 +137,8 @@ void ClientActivity::on_step(std::int32_t copy, wire::ApiKey api) {
     if (!is_first) pairs_[{std::exchange(last->second, api), api}] += 1;
 }
 
-/// Returns null without a transactional id. Otherwise the sender becomes the id's client.
+/// Returns the account of the request's transactional id, and records the sender as the current
+/// client of that id. Returns null if the request has no transactional id.
 TransactionAccount* ClientActivity::transactions_of(const ActivityNote& note) {
     if (note.transactional_id.empty()) return nullptr;
     TransactionAccount& account = transactions_[note.transactional_id];
@@ -175,7 +178,8 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
     written_.insert(batch.partition);
     TransactionAccount* account = transactions_of(note);
     if (!is_error(batch.error)) {
-        // An application that aborts the same work again and again makes no progress.
+        // Writes after an abort do not count as progress, because the application may be aborting
+        // the same work again and again.
         if (!account || !account->follows_abort()) progress_.on_progress(now, origin.copy);
         if (!account) return;
         account->on_acknowledged(batch.records, moment(now));
@@ -187,7 +191,7 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
     }
     Producer& producer = producers_[{origin.copy, origin.client}];
     if (account || producer.last_request != note.number) return;
-    // Only idempotence rules out retries=0.
+    // A retry is certain only for an idempotent producer. Other producers may have retries=0.
     producer.retry = {.what = fmt::format("never sent its records for {} again after {}",
                                           batch.partition, to_string(batch.error)),
                       .key = fmt::format("produce {}", note.number),
@@ -219,7 +223,8 @@ void ClientActivity::on_event(const sim::Event& event) {
         if (over->reason != model::AppEnd::kNoProgress && over->reason != model::AppEnd::kIdle) {
             return;
         }
-        // The timeout is over. The work that explains it may have begun after the last progress.
+        // The application's timeout has expired. Use half of the stalled time as the threshold,
+        // because the work that explains the stall may have started after the last progress.
         progress_.stop(now.at, progress_.stalled_for(now.at) / 2, ClientProgress::Command::kRuns);
     } else {
         reading_.on_event(event, trace_);
@@ -236,7 +241,8 @@ void ClientActivity::observe(const World& world) {
     for (const auto& [id, account] : transactions_) {
         auto work = account.unfinished(id);
         if (!work) continue;
-        // A pipeline that waits for input may commit only at its next checkpoint.
+        // An open transaction is not necessarily stuck while the copy still fetches. A pipeline
+        // that waits for input may commit only at its next checkpoint.
         const auto fetched = last_fetch_.find(work->origin.copy);
         work->is_certain = !account.is_open() || fetched == last_fetch_.end() ||
                            now - fetched->second > kFetchPause;
@@ -287,7 +293,8 @@ void ClientActivity::add_to(checkers::Verdict& verdict, checkers::Promise of_pro
                            "real clients", progress.name, ""});
     }
     verdict.properties.push_back(progress);
-    // Some clients have a new transactional id for each transaction: one piece of advice is enough.
+    // Give only the first advice, because some clients use a new transactional id for each
+    // transaction.
     for (const auto& [id, account] : transactions_) {
         const auto advice = account.advice(id, transaction_timeout_max);
         if (advice) return verdict.advice.push_back(*advice);

@@ -19,29 +19,31 @@ namespace assize::scenarios::serve {
 /// The parts of a request that ClientActivity needs again for its response.
 struct ActivityNote {
     RequestOrigin origin = {};
-    std::int64_t number = 0;                   // Among all requests.
-    std::string transactional_id = {};         // Empty if it names none.
-    std::optional<std::int64_t> commits = {};  // The producer epoch of an EndTxn that commits.
+    std::int64_t number = 0;            // The position of this request among all requests.
+    std::string transactional_id = {};  // Empty if the request has no transactional id.
+    /// The producer epoch, if the request is an EndTxn that commits.
+    std::optional<std::int64_t> commits = {};
 };
 
 /// The result of a Produce request for one partition.
 struct ProducedBatch {
     std::string partition;
     model::wire::ErrorCode error = model::wire::ErrorCode::kNone;
-    std::int64_t records = 0;  // Acknowledged for the first time.
+    std::int64_t records = 0;  // The number of records that were acknowledged for the first time.
     bool is_idempotent = false;
 };
 
-/// Keeps account of all that the requests of real clients show without a report of the application:
-/// their steps, groups and transactions, and their progress. It emits no facts.
+/// Tracks what the requests of real clients reveal about their protocol steps, groups, transactions
+/// and progress. It needs no report from the application, and it emits no events.
 class ClientActivity {
 public:
     /// Requires: `trace` outlives this object.
     explicit ClientActivity(const sim::Trace& trace) : trace_(trace) {}
 
-    // --- From the recorder.
+    // --- These methods are called by the recorder.
 
-    /// `body` is at the end of the header. The caller sets the transactional id of a Produce.
+    /// Records a request. `body` must be positioned just after the header. For a Produce request,
+    /// the caller must set the transactional id in the returned note.
     ActivityNote on_request(RequestOrigin origin, const model::wire::RequestHeader& header,
                             model::wire::Reader body, sim::Instant now);
     void on_response(const ActivityNote& note, const model::wire::RequestHeader& header,
@@ -51,25 +53,27 @@ public:
     void on_produced(const ActivityNote& note, const ProducedBatch& batch, sim::Instant now);
     void on_event(const sim::Event& event);
 
-    // --- From the session.
+    // --- These methods are called by the session.
 
-    /// Looks at the state of the cluster. Requires: called outside of all fibers.
+    /// Inspects the current state of the cluster.
+    /// Requires: the caller is not a fiber.
     void observe(const World& world);
-    /// Ends the accounts: later events of the cluster are not the clients' doing.
+    /// Stops the tracking, because the clients do not cause the cluster's later events.
     void finish() { is_finished_ = true; }
 
     ClientProgress& progress() { return progress_; }
     const ClientProgress& progress() const { return progress_; }
 
-    /// Adds Verdict::clients, the property app.progress, and their impacts and advice. The caller
-    /// sums the verdict up again, and sorts its impacts.
+    /// Adds Verdict::clients, the guarantee app.progress, and the related impacts and advice to
+    /// `verdict`. The caller must then recompute the overall result and sort the impacts.
     void add_to(checkers::Verdict& verdict, checkers::Promise of_progress,
                 sim::Duration transaction_timeout_max) const;
 
 private:
     struct Producer {
         std::int64_t last_request = 0;
-        std::optional<UnfinishedWork> retry = {};  // If that one has failed.
+        /// The expected retry, if the last request failed.
+        std::optional<UnfinishedWork> retry = {};
     };
     Moment moment(sim::Instant now) const { return {now, sim::EventId(trace_.size())}; }
     void on_step(std::int32_t copy, model::wire::ApiKey api);
@@ -80,7 +84,8 @@ private:
     ClientProgress progress_;
     ReadingAccount reading_{progress_};
     std::map<std::string, TransactionAccount, std::less<>> transactions_;
-    std::map<std::pair<std::int32_t, std::string>, Producer> producers_;  // By copy and name.
+    /// Keyed by application copy and client name.
+    std::map<std::pair<std::int32_t, std::string>, Producer> producers_;
     bool is_finished_ = false;
 
     std::int64_t request_count_ = 0;
@@ -89,8 +94,8 @@ private:
     std::map<model::wire::ApiKey, std::int64_t> requests_;
     std::map<model::wire::ApiKey, std::int64_t> steps_;
     std::map<std::pair<model::wire::ApiKey, model::wire::ApiKey>, std::int64_t> pairs_;
-    std::map<std::int32_t, model::wire::ApiKey> last_step_;  // By copy.
-    std::map<std::int32_t, sim::Instant> last_fetch_;        // The same.
+    std::map<std::int32_t, model::wire::ApiKey> last_step_;  // Keyed by application copy.
+    std::map<std::int32_t, sim::Instant> last_fetch_;        // Keyed by application copy.
     std::set<std::string> read_;
     std::set<std::string> written_;
 };

@@ -8,12 +8,14 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-constexpr std::size_t kClientNamesMax = 2'000;  // Further ids share one name.
+constexpr std::size_t kClientNamesMax = 2'000;  // All ids beyond this limit share one name.
 constexpr std::size_t kClientProcessesMax = 10'000;
 constexpr std::size_t kClientNameBytesMax = 24;
-constexpr std::size_t kClientNameEndBytes = 17;  // As in "Thread-1-producer" of Kafka Streams.
+/// The length of the suffix that is kept. It fits "Thread-1-producer" in Kafka Streams ids.
+constexpr std::size_t kClientNameEndBytes = 17;
 
-/// Returns a name that reports can print, and do not take for that of a node or a helper.
+/// Converts a client id to a name that is safe to print, and that reports cannot mistake for the
+/// name of a node or a helper process.
 std::string process_name_of(std::string_view client_id) {
     std::string name(client_id);
     for (char& c : name) {
@@ -25,7 +27,8 @@ std::string process_name_of(std::string_view client_id) {
     return name.empty() ? "client" : name;
 }
 
-/// Shortens a name in its middle. `number` counts the ids that would otherwise share the result.
+/// Shortens a name by removing its middle. `number` distinguishes ids that would otherwise get the
+/// same name.
 std::string short_client_name(const std::string& name, int number) {
     const std::string count = number == 1 ? "" : fmt::format("~{}", number);
     if (name.size() + count.size() <= kClientNameBytesMax) return name + count;

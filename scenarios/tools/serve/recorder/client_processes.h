@@ -13,19 +13,21 @@
 
 namespace assize::scenarios::serve {
 
-/// The simulated processes that emit the facts of real clients, named after their `client.id`.
-/// Clients often share an id, so further producers or consumers of "rdkafka" are "rdkafka.2" ...
-/// A long id loses its middle: "wordco~Thread-1-producer". Different ids get different names.
+/// The simulated processes that emit the events of real clients. Each process is named after the
+/// `client.id`. Clients often share an id, so further producers or consumers with the id "rdkafka"
+/// are named "rdkafka.2", "rdkafka.3" and so on. A long id is shortened in the middle, as in
+/// "wordco~Thread-1-producer". Different ids get different names.
 class ClientProcesses {
 public:
     explicit ClientProcesses(sim::Host& host) : host_(host) {}
 
-    /// Keeps real clients from getting the name of a simulated one.
+    /// Reserves the name of a simulated client, so that no real client gets this name.
     void reserve(const std::string& name) { reserved_.insert(name); }
 
     /// Returns the first process of a client id.
     sim::Incarnation of(std::string_view client_id) { return nth(client(client_id), 0); }
-    /// Returns a process of a client id that has no producer yet, or no consumer.
+    /// These methods return a process for the client id that has no producer yet, or no consumer
+    /// yet, respectively.
     sim::Incarnation add_producer(std::string_view client_id);
     sim::Incarnation add_consumer(std::string_view client_id);
     /// Returns the client id of one of these processes.
@@ -33,18 +35,18 @@ public:
         return clients_.at(process.substr(0, process.find('.'))).id;
     }
 
-    /// Returns the ids that differ from their names, by name.
+    /// Returns a map from process name to client id, for the ids that differ from their names.
     std::map<std::string, std::string> changed_ids() const;
 
     /// Returns true if no more producers may be added.
     bool is_full() const;
-    /// Ends all processes in order.
+    /// Ends all processes cleanly.
     void end();
 
 private:
     struct Client {
         std::string name;
-        std::string id;  // The first one with that name.
+        std::string id;  // The first client id that got this name.
         std::vector<sim::Incarnation> incarnations = {};
         std::size_t producers = 0;
         std::size_t consumers = 0;
@@ -53,7 +55,7 @@ private:
     sim::Incarnation nth(Client& client, std::size_t index);
 
     sim::Host& host_;
-    std::map<std::string, Client> clients_;  // By name.
+    std::map<std::string, Client> clients_;  // Keyed by name.
     std::map<std::string, Client*, std::less<>> by_id_;
     std::set<std::string> reserved_;
     bool ended_ = false;

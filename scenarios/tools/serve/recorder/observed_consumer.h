@@ -14,9 +14,10 @@
 
 namespace assize::scenarios::serve {
 
-/// The real consumers of one client id and isolation level. The records of a Fetch response count
-/// as delivered, except those that a correct client drops. A fetch that does not continue the last
-/// one counts as a new assignment: the wire does not distinguish a seek from a mistake.
+/// Represents all real consumers that have the same client id and isolation level. The records in a
+/// Fetch response count as delivered, except for the records that a correct client drops. A fetch
+/// that does not continue the previous fetch counts as a new assignment, because the protocol does
+/// not show whether the jump was a seek or a mistake.
 class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.
@@ -24,17 +25,19 @@ public:
                      const RecordNames& names, const TopicNames& topics)
         : incarnation_(incarnation), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
-    /// Returns an empty range for each offset in the request, and then those of the response.
+    /// Records a fetch. Returns an empty range for each offset in the request, followed by the
+    /// ranges that the response covers.
     std::vector<FetchedRange> on_fetched(model::BrokerId broker,
                                          const model::wire::FetchRequest& request,
                                          const model::wire::FetchResponse& response);
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
-    /// Its topics are those of which it has got records.
+    /// The setup lists the topics from which the consumer has received records.
     const checkers::ConsumerSetup& setup() const { return setup_; }
     std::int64_t delivered() const { return delivered_; }
-    /// Returns the offset after the last record that it has got of a partition, or 0 without one.
-    /// Returns none unless it has fetched all up to `end`.
+    /// Returns the offset after the last record that the consumer has received from the partition,
+    /// or 0 if it has received no record. Returns std::nullopt if the consumer has not yet fetched
+    /// everything up to `end`.
     std::optional<model::Offset> read_up_to(const model::TopicPartition& partition,
                                             model::Offset end) const;
 
@@ -47,7 +50,8 @@ private:
     checkers::ConsumerSetup setup_;
     const RecordNames& names_;
     const TopicNames& topics_;
-    /// By fetch session, whose requests leave out the offsets that have not changed (KIP-227).
+    /// The requested offsets of each fetch session. They are stored because incremental requests
+    /// omit the offsets that have not changed (KIP-227).
     std::map<std::pair<model::BrokerId, std::int32_t>, Positions> asked_;
     Positions next_;
     Positions after_last_record_;

@@ -19,26 +19,29 @@
 
 namespace assize::scenarios::serve {
 
-/// The transactions of one real producer. Each begins with its first record, and ends with a
-/// successful EndTxn. After an error its outcome stays unknown.
+/// Tracks the transactions of one real producer. A transaction starts with its first record, and
+/// ends with a successful EndTxn. After an error, its outcome stays unknown.
 ///
-/// Produce itself opens the transaction with KIP-890, so a client whose batches have all failed can
-/// abort without any request, and begin the next transaction in the same epoch. The two then have
-/// one number here, and the sends of the first one are called abandoned unless they are sent again.
+/// With KIP-890, the Produce request itself opens the transaction. If all batches have failed, the
+/// client can therefore abort without any request, and start the next transaction in the same
+/// epoch. We cannot see this abort, so both transactions get the same number. The sends of the
+/// first transaction are called "abandoned", unless the client sends them again.
 class ObservedTransactions {
 public:
     ObservedTransactions(sim::Incarnation incarnation, std::string id)
         : incarnation_(incarnation), id_(std::move(id)) {}
 
-    /// Returns the number of the transaction that a new record belongs to, from 1.
+    /// Returns the number of the transaction that a new record belongs to. Numbers start at 1.
     std::int64_t join(const model::wire::ProducerStamp& stamp);
 
-    /// Called for each attempt in a Produce request of a version that opens transactions.
+    /// Called for each attempt to send a batch, if the version of the Produce request opens
+    /// transactions implicitly.
     void on_attempt(const ObservedBatch& batch);
-    /// Called for the result of any attempt. A lost response counts as a failure.
+    /// One of these methods is called with the result of each attempt. A lost response counts as a
+    /// failure.
     void on_acknowledged(const ObservedBatch& batch);
     void on_failed(const ObservedBatch& batch);
-    /// Returns the abandoned sends of the transaction of an epoch, by number, and forgets them.
+    /// Removes and returns the abandoned sends of the transaction in `epoch`, keyed by send number.
     std::map<std::int64_t, const ObservedBatch*> take_abandoned(std::int64_t epoch);
 
     /// An EndTxn request.
@@ -47,7 +50,8 @@ public:
         bool commits;
         std::int64_t transaction = 0;
     };
-    /// Returns `ending` with its transaction, or none if no record is waiting for it.
+    /// Called for an EndTxn request. Returns `ending` with its `transaction` filled in, or
+    /// std::nullopt if no record is waiting for this EndTxn.
     std::optional<Ending> begin_to_end(Ending ending);
     void on_ended(const Ending& ending);
 
@@ -57,11 +61,13 @@ private:
     struct Open {
         std::int64_t number;
         bool is_ending = false;
-        bool has_acknowledged = false;  // From then on, an abort needs an EndTxn.
-        // The attempts before that.
+        /// True once a batch was acknowledged. From then on, the client needs an EndTxn to abort.
+        bool has_acknowledged = false;
+        // The attempts that are in flight before the first acknowledgement.
         std::vector<const ObservedBatch*> in_flight = {};
-        std::vector<const ObservedBatch*> failed = {};  // While others were in flight.
-        std::map<std::int64_t, const ObservedBatch*> abandoned = {};  // By the number of the send.
+        /// The attempts that failed while other attempts were in flight.
+        std::vector<const ObservedBatch*> failed = {};
+        std::map<std::int64_t, const ObservedBatch*> abandoned = {};  // Keyed by send number.
     };
     Open* transaction_of(const ObservedBatch& batch);
     template <class Fact>
@@ -69,47 +75,55 @@ private:
 
     sim::Incarnation incarnation_;
     std::string id_;
-    std::map<std::int64_t, Open> open_;  // By epoch: a fenced producer may still be at work.
+    /// The open transactions, keyed by epoch. There can be several, because a fenced producer may
+    /// still be active.
+    std::map<std::int64_t, Open> open_;
     std::int64_t count_ = 0;
 };
 
-/// Whether producers keep an entry for each send, which a standalone plan needs.
+/// Whether producers keep an entry for each send. standalone_plan() needs these entries.
 enum class SendList : std::uint8_t {
     kNone,
     kKept,
-    kWhileShort,  // Kept until the session has more than kListedSendsOfLiveSession.
+    /// The entries are kept until the session has more than kListedSendsOfLiveSession sends.
+    kWhileShort,
 };
 inline constexpr std::int64_t kListedSendsOfLiveSession = 200'000;
 
-/// A real producer as its requests show it. Emits the facts that a simulated one and its
-/// application would. A send begins with its first attempt, and ends with its acknowledgement.
-/// The facts about consecutive sends of a batch are runs (sim::EventRun).
+/// A real producer, reconstructed from its requests. It emits the same events as a simulated
+/// producer and its application would emit. A send starts with its first attempt, and ends with its
+/// acknowledgement. The events for consecutive sends of a batch are emitted together as one
+/// sim::EventRun.
 class ObservedProducer {
 public:
-    /// Sends that began together.
+    /// A group of sends that started together.
     struct Sends {
-        const ObservedBatch* batch;  // Of their first attempt.
+        const ObservedBatch* batch;  // The batch of their first attempt.
         sim::Instant at;
-        std::vector<std::int32_t> value_bytes;         // As in SentRecords.
-        std::vector<std::optional<std::string>> keys;  // As in SentRecords.
+        std::vector<std::int32_t> value_bytes;         // See SentRecords::value_bytes.
+        std::vector<std::optional<std::string>> keys;  // See SentRecords::keys.
     };
 
     /// Requires: `names` outlives this object.
     ObservedProducer(sim::Incarnation incarnation, checkers::ProducerSetup setup,
                      RecordNames& names, SendList list);
 
-    /// Notes an attempt to send `bytes`, a valid batch with these records.
-    /// Checkers tell batches apart by their checksums. So a batch without a producer id that
-    /// equals one of other sends gets a number in its base sequence, which Kafka ignores.
+    /// Records an attempt to send `bytes`, which is a valid batch that contains `records`.
+    ///
+    /// This method may modify `bytes`, because the checkers identify batches by their checksums. If
+    /// a batch has no producer id and equals a batch of other sends, a unique number is written
+    /// into its base sequence. Kafka ignores that field in such a batch.
     const ObservedBatch& on_sent(const model::TopicPartition& partition, model::BrokerId broker,
                                  std::span<std::byte> bytes, const SentRecords& records);
     void on_acknowledged(const ObservedBatch& batch, std::optional<model::Offset> base);
-    /// Leaves the sends open: the producer may try again. Requires: `error` is a literal.
+    /// Records a failed attempt. The sends stay open, because the producer may retry.
+    /// Requires: `error` is a string literal.
     void on_failed(const ObservedBatch& batch, std::string_view error);
-    /// Called for an abort. librdkafka then gives the sequences of failed sends to new records.
+    /// Called when the producer aborts. After an abort, librdkafka reuses the sequence numbers of
+    /// failed sends for new records.
     void on_abort();
     /// Called before a commit. Ends the abandoned sends (see ObservedTransactions) with an unknown
-    /// outcome, which shows checkers that the commit need not include them.
+    /// outcome. This tells the checkers that the commit does not have to include these sends.
     void on_commit(std::int64_t epoch);
     /// Ends the open sends with an unknown outcome.
     void finish();
@@ -120,7 +134,7 @@ public:
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
     const checkers::ProducerSetup& setup() const { return setup_; }
-    /// Returns the sends in order of time. Empty with SendList::kNone.
+    /// Returns the sends in time order. The list is empty with SendList::kNone.
     const std::vector<Sends>& sends() const { return sends_; }
     std::int64_t acknowledged() const { return acknowledged_; }
     ObservedTransactions& transactions() { return transactions_; }
@@ -128,8 +142,8 @@ public:
 
 private:
     ObservedBatch& store(ObservedBatch batch, std::span<std::byte> bytes);
-    /// Calls visit(SendRuns::Run) for the sends of a batch that `is_wanted(number)`, in runs that
-    /// are short enough for the trace.
+    /// Selects the sends of a batch for which `is_wanted(number)` is true, and calls `visit` for
+    /// each SendRuns::Run of them. Long runs are split to fit into the trace.
     template <class Wanted, class Visit>
     static void for_each_run(const ObservedBatch& batch, Wanted is_wanted, Visit visit);
     void invoke(SendRuns::Run run, const ObservedBatch& batch,
@@ -143,7 +157,7 @@ private:
     }
     template <class Fact>
     void emit(const Fact& fact, const ObservedBatch& batch) const;
-    /// Returns the value that facts have for a send. It is valid until the next call.
+    /// Returns the record value that events show for a send. The view is valid until the next call.
     std::string_view value_of(std::int64_t number);
     std::int8_t acks() const { return static_cast<std::int8_t>(setup_.acks); }
 
@@ -156,12 +170,14 @@ private:
     SendList list_;
     std::vector<Sends> sends_;
     std::vector<const ObservedBatch*> batches_;
-    std::vector<bool> is_invoked_;  // By number. False: the number is reserved.
+    std::vector<bool> is_invoked_;  // Indexed by send number. False if the number is only reserved.
     std::vector<bool> has_ended_;
     std::int64_t acknowledged_ = 0;
-    std::map<std::int64_t, std::string_view> errors_;  // Of the last attempts of open sends.
+    /// The error of the last attempt of each open send.
+    std::map<std::int64_t, std::string_view> errors_;
     std::string value_;
-    std::int32_t marks_ = 0;  // Numbers that were put into equal batches.
+    /// How many numbers on_sent() has written into batches to make them distinct.
+    std::int32_t marks_ = 0;
 };
 
 }  // namespace assize::scenarios::serve

@@ -7,7 +7,8 @@
 
 namespace assize::scenarios::serve {
 
-/// A set of offsets. Invariant: its ranges [begin, end) are not empty, and do not touch.
+/// A set of offsets, stored as half-open ranges [begin, end).
+/// Invariant: the ranges are not empty, and they neither overlap nor touch.
 class OffsetRanges {
 public:
     void add(std::int64_t begin, std::int64_t end) {
@@ -40,7 +41,7 @@ public:
         for (const auto& [begin, end] : ends_) offsets += end - begin;
         return offsets;
     }
-    /// Returns the end of each range by its begin.
+    /// Returns the ranges as a map from begin to end.
     const std::map<std::int64_t, std::int64_t>& ranges() const { return ends_; }
 
 private:

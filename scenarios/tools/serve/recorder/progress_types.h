@@ -1,6 +1,6 @@
 #pragma once
 
-// The types in which the accounts of the recorder tell the checker of progress about clients.
+// The types that the recorder uses to report the activity of clients to the progress checker.
 
 #include "checkers/app/client_progress.h"
 

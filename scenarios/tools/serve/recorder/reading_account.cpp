@@ -14,7 +14,7 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-/// A reader that has not gone back for this long has left its loop.
+/// A reader no longer counts as looping if it has not returned to an earlier offset for this long.
 constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
 
 }  // namespace
@@ -58,7 +58,7 @@ void ReadingAccount::on_transactional_write(std::int32_t copy, const std::string
     writes.partitions.insert(partition);
 }
 
-// --- Facts of brokers.
+// --- Events of brokers.
 
 ReadingAccount::Group* ReadingAccount::real_group(std::string_view name) {
     const auto found = groups_.find(name);
@@ -80,7 +80,8 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
         group->members.erase(std::string(left->member));
     } else if (const auto* commit = of_real(event.as<model::OffsetCommitted>())) {
         const std::string partition(commit->partition);
-        // A commit without a member is that of a tool, unless the group only assigns by hand.
+        // A commit without a member id comes from a tool, unless the group uses only manual
+        // assignment.
         const bool is_own = commit->member.empty() ? group->summary.members_most == 0 &&
                                                          !readers_of(*group, partition).empty()
                                                    : group->members.contains(commit->member);
@@ -116,7 +117,7 @@ void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& tra
     } else if (const auto* moved = event.as<model::LogStartMoved>()) {
         has_no_records(0, moved->to);
     } else if (const auto* created = event.as<model::TopicCreated>()) {
-        // A deleted topic may have had the same name.
+        // Forget the state of any deleted topic that had the same name.
         std::erase_if(partitions_, [&](const auto& each) {
             return checkers::topic_of(each.first) == created->topic;
         });
@@ -144,7 +145,9 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
     offsets = not_fetched(group, partition, offsets).without(partitions_[partition].no_records);
     for (const auto& [begin, end] : offsets.ranges()) group.unfetched[partition].add(begin, end);
 
-    // The reader of a transaction's output is no part of it, nor is a sink of Kafka Connect.
+    // Count the commits that a consumer makes outside the transactions that its copy writes. Two
+    // kinds of consumers are not part of these transactions, and are excluded: a reader of the
+    // transactions' output, and a Kafka Connect sink.
     const Writes& writes = transactional_writes_[group.origin.copy];
     const bool is_beside = by == CommitBy::kConsumer && writes.last > group.advanced.at &&
                            !writes.partitions.contains(partition) &&
@@ -158,7 +161,8 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
     progress_.on_progress(now.at, group.origin.copy);
 }
 
-/// A Fetch request names no group, so all clients count that are not known to be of another.
+/// Returns the readers of a partition that may belong to the group. A Fetch request names no group,
+/// so this includes every client that is not known to belong to another group.
 std::vector<const ReadingAccount::Reader*> ReadingAccount::readers_of(
     const Group& group, const std::string& partition) const {
     std::vector<const Reader*> readers;
@@ -214,7 +218,8 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
     return all;
 }
 
-/// Without a fetch or a commit, a member's position is unknown: it may be the end.
+/// Returns the unfinished work of a group member. A partition without a fetch or a commit is
+/// skipped, because the member's position is unknown and may be the end of the log.
 std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
                                                       const monitor::MemberStatus& member,
                                                       const monitor::ClusterView& view) const {
@@ -288,7 +293,8 @@ std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
                                    "positions, as Flink does",
                                    name)});
     }
-    // A group may be meant to begin at the end, so these records do not count as skipped.
+    // These records do not count as skipped, because the group may be meant to start at the end of
+    // the log.
     for (const auto& [name, group] : groups_) {
         const std::int64_t records = group.summary.before_start;
         if (records == 0) continue;

@@ -16,15 +16,17 @@
 
 namespace assize::scenarios::serve {
 
-/// The offsets [from, to) that a Fetch response covers. Equal if it has no batch of the partition.
+/// The offsets [from, to) that a Fetch response covers in one partition. `from` equals `to` if the
+/// response has no batch for the partition.
 struct FetchedRange {
-    std::string partition;  // "orders-0"
+    std::string partition;  // For example, "orders-0".
     std::int64_t from;
     std::int64_t to;
     bool reads_committed;
 };
 
-/// The offsets that real clients have fetched, and those that their groups have committed.
+/// Tracks the offsets that real clients have fetched and the offsets that their groups have
+/// committed.
 class ReadingAccount {
 public:
     /// Requires: `progress` outlives this object.
@@ -37,43 +39,52 @@ public:
     void on_transactional_write(std::int32_t copy, const std::string& partition, sim::Instant now);
     void on_event(const sim::Event& event, const sim::Trace& trace);
 
-    /// Notes the members and the lag of the groups, and returns the work of all readers.
-    /// Requires: called outside of all fibers.
+    /// Records the members and the lag of the groups, and returns the unfinished work of all
+    /// readers.
+    /// Requires: the caller is not a fiber.
     std::vector<UnfinishedWork> observe(const World& world);
 
     /// Returns the groups that had a member or a commit.
     std::vector<checkers::RealGroup> groups() const;
     std::vector<checkers::ClientWarning> warnings() const;
-    /// Returns the number of offsets between the starts of all groups and their commits.
+    /// Returns the total number of offsets by which the groups' commits have advanced since the
+    /// groups started.
     std::int64_t passed() const { return passed_; }
 
 private:
-    using Client = std::pair<std::int32_t, std::string>;  // Copy and name.
-    /// One client at one partition.
+    /// The application copy and the client name.
+    using Client = std::pair<std::int32_t, std::string>;
+    /// The state of one client that reads one partition.
     struct Reader {
         RequestOrigin origin;
         bool reads_committed = false;
         OffsetRanges fetched = {};
         std::int64_t position = 0;
-        std::int64_t last_end = 0;  // Of the last response with records.
+        std::int64_t last_end = 0;  // The end offset of the last response that had records.
         std::int64_t highest = 0;
-        std::int64_t reached = 0;                    // The highest since it went back to ...
-        std::optional<std::int64_t> went_back = {};  // ... this offset.
-        std::optional<Moment> repeated = {};         // The last time that it went there again.
+        /// The highest offset that the reader has reached since it returned to `went_back`.
+        std::int64_t reached = 0;
+        /// The earlier offset to which the reader last returned.
+        std::optional<std::int64_t> went_back = {};
+        /// The last time at which the reader returned to `went_back` again.
+        std::optional<Moment> repeated = {};
         Moment advanced = {};
     };
     struct Partition {
         std::map<Client, Reader> readers;
-        OffsetRanges no_records;  // Markers, and all that compaction or retention may have removed.
+        /// The offsets of markers, and the offsets that compaction or retention may have removed.
+        OffsetRanges no_records;
     };
     struct Group {
         checkers::RealGroup summary;
-        RequestOrigin origin;  // Of its last request.
+        RequestOrigin origin;  // The origin of the group's last request.
         Moment advanced;
         std::map<std::string, RequestOrigin, std::less<>> members = {};
-        std::map<std::string, std::int64_t> highest = {};    // Commit, by partition.
-        std::map<std::string, OffsetRanges> unfetched = {};  // The same.
-        /// The offsets of open transactions, by producer id and partition.
+        /// The highest committed offset of each partition.
+        std::map<std::string, std::int64_t> highest = {};
+        /// The offsets of each partition that were committed but never fetched.
+        std::map<std::string, OffsetRanges> unfetched = {};
+        /// The offsets that open transactions will commit, keyed by producer id and partition.
         std::map<std::int64_t, std::map<std::string, std::int64_t>> pending = {};
         bool commits_in_transactions = false;
         std::int64_t commits_beside = 0;
@@ -98,7 +109,7 @@ private:
     std::map<std::string, Partition> partitions_;
     std::map<std::string, Group, std::less<>> groups_;
     std::map<Client, std::set<std::string>> groups_of_;
-    std::map<std::int32_t, Writes> transactional_writes_;  // By copy.
+    std::map<std::int32_t, Writes> transactional_writes_;  // Keyed by application copy.
     std::int64_t passed_ = 0;
 };
 

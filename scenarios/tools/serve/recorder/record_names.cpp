@@ -21,7 +21,7 @@ std::string_view text_of_bytes(const Bytes& bytes) {
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
-/// Takes a Record or a RecordView.
+/// The argument can be a Record or a RecordView.
 template <class Record>
 Fingerprint fingerprint_of_any(const Record& record) {
     std::uint64_t hash = 0;
@@ -37,7 +37,8 @@ Fingerprint fingerprint_of_any(const Record& record) {
     return {hash, record.timestamp_ms};
 }
 
-/// Returns a key as events show it: unchanged if it is short and printable, otherwise as a hash.
+/// Returns a key in the form in which events show it. A short printable key is unchanged, and any
+/// other key is replaced by its hash.
 std::string printable_key(std::string_view key) {
     constexpr std::size_t kKeyBytesMax = 64;
     const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
@@ -134,8 +135,9 @@ model::wire::Record RecordNames::labelled(const model::TopicPartition& partition
     return label;
 }
 
-/// Several leaders can write equal content at one offset. Then the timestamp decides, unless the
-/// broker has replaced it, and then the latest leader.
+/// Finds the written batch that contains the record. Several leaders can write equal content at the
+/// same offset. In that case, we prefer a batch with a matching timestamp (unless the broker
+/// replaced the timestamp), and then the batch of the latest leader.
 const RecordNames::Copy* RecordNames::copy_of(const std::string& partition,
                                               const model::wire::Record& record) const {
     const auto known = partitions_.find(partition);

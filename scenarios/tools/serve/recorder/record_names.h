@@ -17,31 +17,33 @@
 
 namespace assize::scenarios::serve {
 
-/// The parts of a record by which it is recognised.
+/// The parts of a record that are used to recognize it.
 struct Fingerprint {
-    std::uint64_t content = 0;  // Hash of key, value and headers.
+    std::uint64_t content = 0;  // A hash of the key, the value and the headers.
     std::int64_t timestamp_ms = 0;
     auto operator<=>(const Fingerprint&) const = default;
 };
 
 Fingerprint fingerprint_of(const model::wire::Record& record);
 
-/// The parts of the records of a batch that the recorder needs.
+/// The information that the recorder needs about the records of one batch.
 struct SentRecords {
     static constexpr std::int32_t kNullValue = -1;
 
     std::vector<Fingerprint> fingerprints;
     std::vector<std::int32_t> value_bytes;
-    std::vector<std::optional<std::string>> keys;  // As in events. Empty if none has a key.
+    /// The keys in the form in which events show them. Empty if no record has a key.
+    std::vector<std::optional<std::string>> keys;
 };
-/// Returns none if the batch has no records, or an invalid one.
+/// Returns std::nullopt if the batch is empty or contains an invalid record.
 std::optional<SentRecords> sent_records_of(const model::wire::RecordBatchView& batch);
 
-/// The fingerprints of all records that real producers have sent, in that order. They are on disk,
-/// and never dropped: a stale replica or a late response can show a record long after its deletion.
+/// The fingerprints of all records that real producers have sent, in the order of sending. They are
+/// stored on disk and never removed, because a stale replica or a late response can return a record
+/// long after the record was deleted.
 class Fingerprints {
 public:
-    /// Returns the index of the first.
+    /// Appends the fingerprints, and returns the index of the first one.
     std::uint64_t add(std::span<const Fingerprint> records);
     Fingerprint operator[](std::uint64_t index) const;
 
@@ -53,7 +55,7 @@ private:
 class SendRuns {
 public:
     struct Run {
-        std::size_t index;  // Of its first record in the batch.
+        std::size_t index;  // The index in the batch of the run's first record.
         std::int64_t begin;
         std::int64_t end;
         bool operator==(const Run&) const = default;
@@ -71,33 +73,35 @@ private:
 
 /// A batch that a real producer sent.
 struct ObservedBatch {
-    std::string producer;  // Name of its process.
+    std::string producer;  // The name of the producer's process.
     model::TopicPartition partition;
-    std::uint64_t first_record = 0;  // Index in Fingerprints.
+    std::uint64_t first_record = 0;  // The index of the first record in Fingerprints.
     SendRuns sends = {};
-    std::optional<model::ProducerEpoch> epoch = std::nullopt;  // None: it has no sequence.
-    std::uint64_t number = 0;                                  // Among the batches of its producer.
+    /// Empty if the batch has no sequence number.
+    std::optional<model::ProducerEpoch> epoch = std::nullopt;
+    std::uint64_t number = 0;  // The position of this batch among the batches of its producer.
     std::uint32_t attempts = 0;
 };
 
-/// The sends to which the records in logs belong. Real records can be equal, so a record is
-/// identified by the batch that a leader wrote at its offset, and verified by its content.
-/// Memory: one entry for each batch, and one for each time that a leader wrote it.
+/// Maps each record in a log to the send that wrote it. Real records can be equal, so the content
+/// alone is not enough. Instead, we look up the batch that a leader wrote at the record's offset,
+/// and then verify the content.
+/// Memory use is one entry for each batch, plus one entry for each time that a leader wrote it.
 class RecordNames {
 public:
     Fingerprints& fingerprints() { return fingerprints_; }
-    /// Returns the last batch with that checksum, or null.
+    /// Returns the latest batch with the checksum `crc`, or null if there is no such batch.
     ObservedBatch* find(const std::string& partition, std::uint32_t crc);
-    /// Returns the stored batch, which stays valid.
+    /// Stores a batch. The returned reference stays valid when more batches are added.
     ObservedBatch& add(ObservedBatch batch, std::uint32_t crc);
     void on_appended(const std::string& partition, const model::BatchAppended& fact);
 
-    /// Returns the record with the name of its send as value, such as "rdkafka/41". The value is
-    /// "unknown" if no leader wrote this content at this offset.
+    /// Returns the record with its value replaced by the name of its send, such as "rdkafka/41".
+    /// The value is "unknown" if no leader wrote this content at this offset.
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const;
-    /// Makes labelled() return such a record unchanged: those of simulated producers name their
-    /// send.
+    /// Makes labelled() return unknown records unchanged. This is needed for the records of
+    /// simulated producers, whose values already name their sends.
     void keep_other_records() { keeps_other_records_ = true; }
 
 private:
@@ -106,14 +110,15 @@ private:
         const ObservedBatch* batch;
         std::int64_t base;
         std::int32_t leader_epoch;
-        std::size_t topic;   // Higher if the topic was deleted and created again.
-        std::size_t number;  // Higher if it was written later.
+        /// The generation of the topic. It is higher if the topic was deleted and created again.
+        std::size_t topic;
+        std::size_t number;  // A copy that was written later has a higher number.
 
         std::int64_t end() const { return base + static_cast<std::int64_t>(batch->sends.size()); }
     };
     struct Partition {
         std::map<std::uint32_t, ObservedBatch*> by_crc;
-        /// Each list is in order of offsets, without overlaps. A truncation may begin another.
+        /// Each list is sorted by offset, and has no overlaps. A truncation may start a new list.
         std::vector<std::vector<Copy>> copies;
     };
     const Copy* copy_of(const std::string& partition, const model::wire::Record& record) const;
@@ -123,15 +128,18 @@ private:
     bool keeps_other_records_ = false;
     std::deque<ObservedBatch> batches_;
     std::map<std::string, Partition> partitions_;
-    std::map<std::string, std::size_t> topics_;  // By id: the order of their first appends.
+    /// Maps each topic id to its position in the order of the topics' first appends.
+    std::map<std::string, std::size_t> topics_;
 };
 
-/// The names of all topics that ever existed. Newer requests identify topics by id.
+/// Maps the ids of all topics that ever existed to their names. Newer request versions identify
+/// topics by id.
 class TopicNames {
 public:
     void add(const std::string& id, const std::string& name) { names_[id] = name; }
 
-    /// Returns the topic that a message identifies by name or by id. Empty if the id is unknown.
+    /// Returns the name of the topic that a message identifies by name or by id. Returns an empty
+    /// string if the id is unknown.
     std::string of(const std::string& name, const model::Uuid& id) const {
         if (id.is_zero()) return name;
         const auto found = names_.find(to_string(id));

@@ -16,10 +16,12 @@ namespace {
 namespace wire = model::wire;
 
 constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
-constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;  // KIP-890.
+/// The first API versions that use transaction version 2 (KIP-890).
+constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;
 constexpr std::int16_t kFirstProduceOfVersion2 = 12;
 
-/// Returns none unless the bytes begin with an undamaged batch of records.
+/// Returns the first batch in `records`. Returns std::nullopt if that batch is missing, is corrupt,
+/// or is a control batch.
 std::optional<wire::RecordBatchView> valid_batch_in(const std::optional<wire::Bytes>& records) {
     if (!records) return std::nullopt;
     const auto batch = wire::first_batch(records->span());
@@ -96,7 +98,7 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
 /// Requires: `request` was decoded from `copy`, which is a copy of `frame`.
 Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceRequest& request,
                                       const wire::Bytes& copy, std::span<std::byte> frame) {
-    // If a partition is listed twice, the broker takes its last batch.
+    // If a partition is listed twice, the broker uses only the partition's last batch.
     std::map<model::TopicPartition, wire::RecordBatchView> batches;
     std::int64_t count = 0;
     for (const auto& topic : request.topic_data) {
@@ -132,12 +134,13 @@ Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceReq
     return {};
 }
 
-/// Returns null if there are too many producers for a new one.
+/// Finds or creates the producer of a batch. Returns null if the producer is new and the limit on
+/// producers has been reached.
 ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                         const wire::ProduceRequest& request,
                                         const wire::RecordBatchView& batch) {
     const auto id = batch.producer_id();
-    // The copies of an application have the same client ids.
+    // Include the number of the copy, because all copies of an application use the same client ids.
     const std::string client =
         exchange.client.process().name() + "/" + std::to_string(exchange.note.origin.copy);
     ObservedProducer*& known =
@@ -156,7 +159,8 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
 
 void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
     auto request = wire::decode<wire::FetchRequest>(body, exchange.header->api_version);
-    // Replicas, and clients that pose as one, also get records that are not committed.
+    // Ignore fetches of replicas, and of clients that pose as replicas, because they also receive
+    // uncommitted records.
     if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
     const bool reads_committed = request->isolation_level == 1;
     ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
@@ -176,7 +180,8 @@ void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
 void Recorder::on_end_txn(Exchange& exchange, wire::Reader& body) {
     const auto request = wire::decode<wire::EndTxnRequest>(body, exchange.header->api_version);
     if (!request) return;
-    // An older client has only the guarantees of the older protocol, in any cluster.
+    // An older client gets only the guarantees of transaction version 1, even if the cluster
+    // supports version 2.
     if (exchange.header->api_version < kFirstEndTxnOfVersion2) {
         setup_.transaction_version = std::min(setup_.transaction_version, 1);
     }

@@ -23,11 +23,12 @@
 
 namespace assize::scenarios::serve {
 
-/// A request of a real client, with what is needed to understand its response.
+/// A request of a real client, with the information that is needed to interpret its response.
 struct Exchange {
     model::BrokerId broker;
     sim::Incarnation client;
-    std::optional<model::wire::RequestHeader> header = std::nullopt;  // None if it is invalid.
+    /// Empty if the header is invalid.
+    std::optional<model::wire::RequestHeader> header = std::nullopt;
     bool has_response = true;
     ActivityNote note = {};
 
@@ -35,34 +36,38 @@ struct Exchange {
         ObservedProducer* producer;
         const ObservedBatch* batch;
     };
-    std::vector<Attempt> attempts = {};    // Of a Produce request.
-    ObservedConsumer* consumer = nullptr;  // Of a Fetch request, with `fetch`.
+    std::vector<Attempt> attempts = {};    // Set for a Produce request.
+    ObservedConsumer* consumer = nullptr;  // Set for a Fetch request, together with `fetch`.
     model::wire::FetchRequest fetch = {};
-    ObservedTransactions* transactions = nullptr;  // Of an EndTxn request, with `ending`.
+    /// Set for an EndTxn request, together with `ending`.
+    ObservedTransactions* transactions = nullptr;
     ObservedTransactions::Ending ending = {};
 };
 
-/// Turns the frames of real clients into the history that checkers read: sends, deliveries and
-/// transactions. Ignores invalid frames, which the broker refuses.
+/// Turns the frames of real clients into the events that the checkers read: sends, deliveries and
+/// transactions. Invalid frames are ignored, because the broker rejects them.
 class Recorder final : public sim::TraceSubscriber {
 public:
-    /// Adds clients to `setup`, and their processes to `host`. Requires: this object outlives the
-    /// simulation; only activity(), producers() and consumers() may be called after that has ended.
+    /// The recorder adds each client that it sees to `setup`, and the client's process to `host`.
+    /// Requires: this object outlives the simulation. After the simulation has ended, only
+    /// activity(), producers() and consumers() may be called.
     Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list);
 
-    /// May change the frame: see ObservedProducer::on_sent(). Requires: it begins with its size.
-    /// `copy` is that of the application which has the socket, from 1.
-    /// Fails: kTooManyRecords, kTooManyClients.
+    /// Records a request. This may modify the frame (see ObservedProducer::on_sent()). `copy` is
+    /// the number of the application copy that owns the socket, counted from 1.
+    /// Requires: `frame` starts with its size prefix.
+    /// Fails: the reason is kTooManyRecords or kTooManyClients if a limit is exceeded.
     sim::Result<Exchange, DropReason> on_request(model::BrokerId broker, std::span<std::byte> frame,
                                                  std::uint32_t socket, std::int32_t copy = 0);
     void on_response(const Exchange& exchange, const model::wire::Bytes& frame);
-    /// Sets a function that gets each batch of a Produce request, once its sends are numbered.
+    /// on_batch() sets a function that is called for each batch of a Produce request, after the
+    /// batch's sends have been numbered.
     using BatchObserver =
         std::function<void(const ObservedBatch&, const model::wire::RecordBatchView&)>;
     void on_batch(BatchObserver observer) { on_batch_ = std::move(observer); }
-    /// Called if the connection ends before the response.
+    /// Called if the connection ends before the response arrives.
     void on_lost(const Exchange& exchange);
-    /// Called at the end of the session, after the end of all connections.
+    /// Called at the end of the session, after all connections have ended.
     void finish();
 
     void on_event(const sim::Event& event) override;
@@ -94,15 +99,16 @@ private:
     ClientActivity activity_{trace_};
     TopicNames topics_;
     SendList list_;
-    std::int64_t records_ = 0;  // In all Produce requests.
+    std::int64_t records_ = 0;  // The total number of records in all Produce requests.
     RecordNames names_;
     BatchObserver on_batch_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;
-    /// By producer id, name with copy, and acks. The name is empty if there is a producer id.
+    /// The key is the producer id, the client name with its application copy, and acks. The name is
+    /// empty if there is a producer id.
     std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
     std::map<std::pair<std::string, bool>, ObservedConsumer*>
-        consumer_of_;  // By name and isolation.
+        consumer_of_;  // Keyed by name and isolation level.
 };
 
 }  // namespace assize::scenarios::serve

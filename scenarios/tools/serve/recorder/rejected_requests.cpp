@@ -34,7 +34,8 @@ bool RejectedRequests::on_refused(const model::wire::RequestHeader& header,
 void RejectedRequests::on_response(const model::wire::RequestHeader& header) {
     std::erase_if(rejections_, [&](const auto& each) {
         const auto& [client, api, version] = each.first;
-        // The SecretFilter removes the client id from a request in a version that Kafka never had.
+        // An empty client id matches any client, because SecretFilter removes the client id from a
+        // request whose version is unknown to Kafka.
         return api == header.api_key && (client.empty() || client == header.client_id);
     });
 }

@@ -54,7 +54,7 @@ std::int64_t SendNumbers::by_content(Failed& failed, std::optional<model::Produc
     const Fingerprint seen = fingerprints_[record];
     const auto found = failed.upper_bound({seen, after});
     if (found == failed.end() || found->first.first != seen) return next_++;
-    // Within an epoch the sequence tells equal records apart.
+    // Within one epoch, equal records with different sequence numbers are different sends.
     if (epoch && found->second >= epoch) return next_++;
     return failed.extract(found).key().second;
 }
@@ -72,16 +72,18 @@ std::int64_t SendNumbers::by_sequence(Failed& failed, Sequences& known, model::P
             failed.erase({seen, slot.number});
             return slot.number;
         }
-        next = known.erase(next,
-                           known.end());  // The producer uses the sequences of failed sends again.
+        // The content differs, so the producer is reusing the sequence numbers of failed sends.
+        next = known.erase(next, known.end());
     }
-    // Earlier records may have gone into a dead connection. They keep their place in the order.
+    // A gap in the sequence numbers means that earlier records may have been sent on a dead
+    // connection. Reserve numbers for those records, so that they keep their place in the order.
     if (const std::int64_t gap = sequence - end_of(known); gap > 0 && gap <= reservable_) {
         insert(known, next, sequence - gap, {gap, next_, std::nullopt});
         next_ += gap;
         reservable_ -= gap;
     }
-    // Numbers increase with sequences, so that a retry never looks like a reordering.
+    // Send numbers must increase with sequence numbers, so that a retry never looks like a
+    // reordering.
     const Slots last = known.empty() ? Slots{0, 0, std::nullopt} : known.rbegin()->second;
     const std::int64_t number = by_content(failed, epoch, record, last.number + last.count - 1);
     insert(known, next, sequence, {1, number, record});

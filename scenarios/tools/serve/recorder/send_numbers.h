@@ -12,12 +12,13 @@
 
 namespace assize::scenarios::serve {
 
-/// Numbers the records in the batches of one real producer. A retry gets the number of its first
-/// attempt, even if the producer has put it into another batch.
+/// Assigns a send number to each record of one real producer. A retried record gets the same number
+/// as its first attempt, even if the producer has moved the record to another batch.
 ///
-/// With a producer id, a retry has the same epoch, sequence and content. Without one, or in a
-/// later epoch, it has the content and timestamp of a record whose attempt failed. In doubt a
-/// record is new: this can hide a duplicate, but not a loss.
+/// If the producer has a producer id, a retry is recognized by its epoch, sequence number and
+/// content. Without a producer id, or in a later epoch, a retry is recognized because it has the
+/// content and the timestamp of a record whose attempt failed. If in doubt, we treat a record as
+/// new. This can hide a duplicate, but it cannot hide a loss.
 class SendNumbers {
 public:
     /// Requires: `fingerprints` outlives this object.
@@ -26,46 +27,54 @@ public:
     /// Returns the numbers of the `count` records of a batch.
     SendRuns of(const ObservedBatch& batch, std::size_t count,
                 const std::optional<model::wire::ProducerStamp>& stamp);
-    /// Called when an attempt of a batch outside of transactions has failed.
+    /// Called when an attempt to send a non-transactional batch has failed, so a retry may follow.
     void expect_again(const ObservedBatch& batch);
-    /// Frees the last sequences of each partition, as far as `is_given_up` holds for their sends.
+    /// Frees sequence numbers for reuse. In each partition, it frees the last sequence numbers for
+    /// as long as `is_given_up` returns true for their sends.
     void free_sequences(const std::function<bool(std::int64_t)>& is_given_up);
 
 private:
-    /// Consecutive sequences with consecutive numbers and fingerprints.
+    /// A range of consecutive sequence numbers whose send numbers and fingerprint indexes are also
+    /// consecutive.
     struct Slots {
         std::int64_t count;
-        std::int64_t number;                  // Of the first.
-        std::optional<std::uint64_t> record;  // Index of the first. None: not seen yet.
+        std::int64_t number;  // The send number of the first slot.
+        /// The fingerprint index of the first slot. Empty if the records have not been seen yet.
+        std::optional<std::uint64_t> record;
 
-        /// Returns the slots without the first `skipped`.
+        /// Returns this range without its first `skipped` slots.
         Slots after(std::int64_t skipped) const;
     };
     using Stream = std::pair<model::TopicPartition, model::ProducerEpoch>;
-    using Sequences = std::map<std::int64_t, Slots>;  // By their first sequence.
-    /// The epoch of the last attempt of each send that failed, by its record and number.
+    using Sequences = std::map<std::int64_t, Slots>;  // Keyed by the first sequence number.
+    /// The failed sends. Maps the fingerprint and the number of a send to the epoch of its last
+    /// attempt.
     using Failed =
         std::map<std::pair<Fingerprint, std::int64_t>, std::optional<model::ProducerEpoch>>;
 
-    /// Returns the number of a failed send above `after` with this record, or else a new one.
+    /// Returns the number of a failed send that has the same record and a number greater than
+    /// `after`. Returns a new number if there is no such send.
     std::int64_t by_content(Failed& failed, std::optional<model::ProducerEpoch> epoch,
                             std::uint64_t record, std::int64_t after);
     std::int64_t by_sequence(Failed& failed, Sequences& known, model::ProducerEpoch epoch,
                              std::int64_t sequence, std::uint64_t record);
-    /// Returns the sequence after the last.
+    /// Returns the sequence number that follows the last known sequence number.
     static std::int64_t end_of(const Sequences& known);
-    /// Makes `sequence` the first of its slots, if it has any. Returns the first slots from there.
+    /// Splits the range that contains `sequence`, if any, so that a range starts at `sequence`.
+    /// Returns the first range that starts at or after `sequence`.
     static Sequences::iterator split_at(Sequences& known, std::int64_t sequence);
-    /// Inserts slots before `next`, as a part of those before them if possible.
+    /// Inserts `slots` before `next`, and merges them with the preceding range if possible.
     static void insert(Sequences& known, Sequences::iterator next, std::int64_t sequence,
                        Slots slots);
 
     const Fingerprints& fingerprints_;
     std::map<Stream, Sequences> sequences_;
     std::map<model::TopicPartition, Failed> failed_;
-    std::set<Stream> used_;  // Since the last free_sequences().
+    std::set<Stream> used_;  // The streams that were used since the last free_sequences().
     std::int64_t next_ = 0;
-    std::int64_t reservable_ = 1'000;  // Grows with the records.
+    /// How many numbers may still be reserved for gaps. This budget grows with the number of
+    /// records.
+    std::int64_t reservable_ = 1'000;
 };
 
 }  // namespace assize::scenarios::serve

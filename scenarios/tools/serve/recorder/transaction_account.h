@@ -12,28 +12,30 @@
 
 namespace assize::scenarios::serve {
 
-/// The transactions of one real transactional.id: their outcomes as the coordinator has decided
-/// them, and whether the client has learned these.
+/// Tracks the transactions of one real transactional.id. It records the outcome that the
+/// coordinator decided for each transaction, and whether the client has learned that outcome.
 class TransactionAccount {
 public:
     void on_changed(const model::TransactionStateChanged& change, Moment now);
 
     void on_request(const RequestOrigin& origin) { origin_ = origin; }
     void on_acknowledged(std::int64_t records, Moment now);
-    /// Called for a response after which the client has no transaction, or must not continue it.
+    /// Called for a response that ends the client's transaction, or that forbids the client to
+    /// continue the transaction.
     void on_final_answer(Moment now);
     void on_commit_refused(std::int64_t epoch, Moment now);
-    /// Called when a producer has got a new epoch, so that all earlier transactions are over.
+    /// Called when the producer has received a new epoch, which ends all earlier transactions.
     void on_initialized();
 
-    /// Returns true until the coordinator has decided the last transaction.
+    /// Returns true if the coordinator has not yet decided the outcome of the last transaction.
     bool is_open() const { return last_ && last_->outcome == kOpen; }
     /// Returns true if the transaction before the last one was not committed.
     bool follows_abort() const { return previous_ && previous_->outcome != kCommitted; }
 
     std::optional<UnfinishedWork> unfinished(const std::string& id) const;
     checkers::RealTransactions summary(const std::string& id) const;
-    /// Returns none unless the client came back to a transaction after its timeout.
+    /// Returns advice if the client tried to continue a transaction after the transaction had timed
+    /// out. Returns std::nullopt otherwise.
     std::optional<checkers::Advice> advice(const std::string& id, sim::Duration timeout_max) const;
 
 private:
@@ -48,7 +50,8 @@ private:
         std::string_view outcome = kOpen;
         sim::EventId decided{0};
         std::int64_t records = 0;
-        bool is_complete = false;  // Until then a new coordinator may decide again.
+        /// Until the transaction is complete, a new coordinator may decide its outcome again.
+        bool is_complete = false;
         bool is_answered = false;
         bool is_refused = false;
     };
@@ -57,9 +60,12 @@ private:
 
     RequestOrigin origin_;
     std::optional<Transaction> last_;
-    std::optional<Transaction> previous_;  // A fenced producer may still try to commit it.
+    /// The transaction before last_. It is kept because a fenced producer may still try to commit
+    /// it.
+    std::optional<Transaction> previous_;
     checkers::RealTransactions earlier_;
-    sim::Duration needed_ = sim::Duration::zero();  // By the longest one that timed out.
+    /// The longest time that a timed-out transaction would have needed.
+    sim::Duration needed_ = sim::Duration::zero();
 };
 
 }  // namespace assize::scenarios::serve

@@ -18,7 +18,8 @@
 namespace assize::scenarios::serve {
 namespace {
 
-/// Each fault that waits for an event looks at all events.
+/// The number of faults is limited, because each fault that waits for an event examines every
+/// event.
 constexpr std::size_t kFaultsOfClusterMax = 10'000;
 
 Steering::Task answered_with(SteeringAnswer answer) {
@@ -48,7 +49,7 @@ Steering::Json fault_row(std::int64_t id, const FaultStatus& fault) {
             {"sides", fault.sides}};
 }
 
-/// Returns an error for a fault that would wait for a target in vain.
+/// Returns an error if the fault could never find a target.
 std::optional<FieldError> why_impossible(FaultPlan& fault, const World& world) {
     const std::string action(name_of(fault.action));
     const FaultReferences references = references_of(fault.action);
@@ -65,7 +66,8 @@ std::optional<FieldError> why_impossible(FaultPlan& fault, const World& world) {
         }
         return std::nullopt;
     }
-    // The roles of a later fault may have changed by then.
+    // Compare the two sides only for a fault that starts now. For a later fault, the roles (such as
+    // the leader) may change before the fault starts.
     const auto* time = std::get_if<AtTime>(&fault.begins);
     const auto& sides = references.target_lists;
     if (!time || time->at > sim::Duration::zero() || sides.size() != 2 ||

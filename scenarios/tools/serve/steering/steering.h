@@ -18,10 +18,11 @@ class World;
 
 namespace assize::scenarios::serve {
 
-/// The answer to a request of docs/control.md.
+/// The response to a request of the HTTP API (docs/control.md).
 struct SteeringAnswer {
-    int status;        // Of HTTP.
-    std::string body;  // JSON; {"error", "field"} unless the status is 200.
+    int status;  // The HTTP status code.
+    /// JSON text. If the status is not 200, it has the members "error" and "field".
+    std::string body;
 
     static SteeringAnswer ok(const nlohmann::ordered_json& body);
     static SteeringAnswer refusal(int status, const FieldError& error);
@@ -33,10 +34,11 @@ class Wait;
 
 /// The options of POST /api/reset.
 struct ResetRequest {
-    /// The statement of a test about acknowledged records. It becomes part of [expect].
+    /// Whether a test expects acknowledged records to be lost. This becomes part of [expect].
     enum class Loss : std::uint8_t { kNotStated, kForbidden, kExpected };
 
-    bool wants_report = false;  // report.html and the pictures, even if the run held.
+    /// If true, report.html and the pictures are written even if the run passed.
+    bool wants_report = false;
     Loss loss = Loss::kNotStated;
 };
 
@@ -45,25 +47,27 @@ struct EndedRun {
     std::string folder;
     int exit_code;
     std::string headline;
-    std::string page;     // As on a terminal.
-    std::string verdict;  // Its verdict.json.
+    std::string page;     // The report in the form in which a terminal shows it.
+    std::string verdict;  // The content of the run's verdict.json.
 };
 
-/// The requests that change or await the cluster of a session. It outlives the resets.
-/// Changes become recorded inputs. All else emits no event and schedules none.
-/// Requires: requests are made, and their tasks called, only in jobs of the source's mailbox.
+/// Handles the requests that change the cluster of a session or wait for it. This object outlives
+/// resets. Each change becomes a recorded input. Other requests neither emit nor schedule events.
+/// Requires: the request methods and their tasks are called only from jobs of the source's mailbox.
 class Steering final : public sim::TraceSubscriber {
 public:
     using Json = nlohmann::ordered_json;
-    /// Returns none until the answer is known. It is called in each turn of the mailbox.
+    /// A request in progress. The task is called in each turn of the mailbox, and returns
+    /// std::nullopt until the response is known.
     using Task = std::function<std::optional<SteeringAnswer>()>;
 
     /// Requires: `source` outlives this object, which outlives all runs.
     explicit Steering(LiveSource& source) : source_(source) {}
 
-    // --- Faults. Their ids count from 1 in each cluster; those of the plan come first.
+    // --- Faults. Fault ids start at 1 in each cluster, and the plan's faults come first.
 
-    /// These three answer once a change that is due at once has reached the clients' sockets.
+    /// If the change is due immediately, these three requests respond only after its effect has
+    /// reached the clients' sockets.
     Task add_fault(const Json& fault);
     Task end_fault(std::int64_t id);
     Task heal();
@@ -72,30 +76,33 @@ public:
 
     // --- Other requests.
 
-    /// Takes {"until", "timeout"}. Answers 408 after the timeout, and 409 if it can never be met.
+    /// Waits for a condition. The request has the members "until" and "timeout". The response is
+    /// 408 after the timeout, and 409 if the condition can never be met.
     Task wait(const Json& request);
-    /// Answers when the next cluster is ready, with the verdict of this one.
+    /// Replaces the cluster. Responds with the verdict of the old cluster when the new cluster is
+    /// ready.
     Task reset(ResetRequest request);
     SteeringAnswer clock() const;
     SteeringAnswer set_clock(const Json& request);
-    /// Returns the session so far as a plan that needs no real clients. With 200 it is TOML.
+    /// Returns the session so far as a plan that needs no real clients. If the status is 200, the
+    /// body is TOML.
     SteeringAnswer scenario() const;
 
     // --- The current cluster.
 
     const World& world() const;
     const monitor::NodeCounters& counters() const { return *counters_; }
-    /// Returns the number of clusters before this one.
+    /// Returns the number of clusters before the current cluster.
     std::int64_t resets() const { return resets_; }
 
-    // --- For the owner of the runs.
+    // --- These methods are called by the owner of the runs.
 
-    /// Called when a cluster is ready. `plan` is without the listeners of the session.
-    /// Requires: both outlive the run.
+    /// Called when a cluster is ready. `plan` does not include the listeners of the session.
+    /// Requires: `plan` and `clients` outlive the run.
     void begin(const Plan& plan, RealClients& clients);
-    /// Called after its last event, while its simulation still exists.
+    /// Called after the cluster's last event, while its simulation still exists.
     void end();
-    /// Returns what the requests for the current reset have asked for.
+    /// Returns the combined options of all requests for the current reset.
     const ResetRequest& reset_request() const { return reset_request_; }
     void on_reset(const EndedRun& run);
 
@@ -112,8 +119,8 @@ private:
     std::optional<monitor::NodeCounters> counters_;
     std::int64_t resets_ = 0;
     ResetRequest reset_request_;
-    std::string last_reset_;                  // Its answer.
-    std::vector<std::weak_ptr<Wait>> waits_;  // Of this cluster.
+    std::string last_reset_;                  // The response body for the last reset.
+    std::vector<std::weak_ptr<Wait>> waits_;  // The waits in the current cluster that need events.
 };
 
 }  // namespace assize::scenarios::serve

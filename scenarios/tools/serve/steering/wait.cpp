@@ -22,7 +22,8 @@ auto bad_wait(std::string field, std::string message) {
     return sim::Failure(FieldError{std::move(message), std::move(field)});
 }
 
-/// `prefix`: the field of the object, with a dot.
+/// Returns an error if `object` has a key that is not in `allowed`. `prefix` is the name of the
+/// object's field followed by a dot, such as "until.".
 std::optional<FieldError> unknown_key_of(const WaitJson& object, const std::string& prefix,
                                          std::initializer_list<std::string_view> allowed) {
     for (auto each = object.begin(); each != object.end(); ++each) {
@@ -34,7 +35,7 @@ std::optional<FieldError> unknown_key_of(const WaitJson& object, const std::stri
     return std::nullopt;
 }
 
-/// Returns none unless the value is a whole number from 0.
+/// Returns the value if it is a non-negative integer, and std::nullopt otherwise.
 std::optional<std::uint64_t> count_in(const WaitJson& value) {
     if (!value.is_number_integer() || value.get<std::int64_t>() < 0) return std::nullopt;
     return value.get<std::uint64_t>();
@@ -98,7 +99,8 @@ std::optional<Wait::Unmet> Wait::lack_of_health() const {
         if (!world.is_alive(node)) return Unmet{node + " is down"};
         if (world.process(node).paused()) return Unmet{node + " is paused"};
     }
-    // The cluster needs many seconds to notice a network partition, and looks whole until then.
+    // Check the links directly, because the cluster needs many seconds to notice a network
+    // partition and looks healthy until then.
     if (const auto links = monitor::read_blocked_links(world); !links.empty()) {
         return Unmet{fmt::format("the link from {} to {} is {}", links.front().from,
                                  links.front().to, links.front().state)};

@@ -14,26 +14,29 @@
 
 namespace assize::scenarios::serve {
 
-/// A request that waits for a state of the cluster, or for an event. It only reads.
+/// A request that waits for a state of the cluster or for an event. It never changes the
+/// simulation.
 class Wait {
 public:
-    /// Reads {"until", "timeout"}: see docs/control.md. The timeout, in real time, begins now.
-    /// Requires: the session of `clients` is open whenever a function of the result is called.
+    /// Parses a request with the members "until" and "timeout" (see docs/control.md). The timeout
+    /// is in real time, and starts now.
+    /// Requires: the session of `clients` is open whenever a method of the result is called.
     static sim::Result<std::shared_ptr<Wait>, FieldError> read(
         const nlohmann::ordered_json& request, const RealClients& clients);
     explicit Wait(const RealClients& clients) : clients_(clients) {}
 
-    /// Returns none while it has to wait on. Takes at most a tenth of the real time.
+    /// Returns the response, or std::nullopt if the wait continues. Polling uses at most a tenth of
+    /// the real time.
     std::optional<SteeringAnswer> poll();
     bool needs_events() const { return watch_.has_value(); }
-    /// Requires: needs_events().
+    /// Requires: needs_events() is true.
     void on_event(const sim::Event& event);
 
 private:
     /// The reason why the condition does not hold.
     struct Unmet {
         std::string why;
-        bool is_final = false;  // It never will.
+        bool is_final = false;  // True if the condition can never hold.
     };
     using Condition = std::function<std::optional<Unmet>()>;
     using ConditionResult = sim::Result<Condition, FieldError>;
@@ -48,10 +51,10 @@ private:
     Condition condition_;
     sim::Duration timeout_ = sim::Duration::seconds(30);
     const Stopwatch clock_;
-    std::int64_t next_look_ns_ = 0;  // By clock_.
+    std::int64_t next_look_ns_ = 0;  // Measured on clock_.
     EventPattern pattern_;
-    std::optional<PatternWatch> watch_;  // Of pattern_.
-    std::optional<sim::EventId> event_;  // The one that it has found.
+    std::optional<PatternWatch> watch_;  // Watches for pattern_.
+    std::optional<sim::EventId> event_;  // The event that watch_ has found.
 };
 
 }  // namespace assize::scenarios::serve

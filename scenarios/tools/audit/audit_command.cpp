@@ -42,7 +42,7 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     if (settings.seed.empty()) settings.seed = "1";
     HuntOptions hunt;
     if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
-    // A check of a repository must not pass without runs.
+    // A CI check must not pass if the audit made no runs.
     const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
     if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
         return sim::Failure(
@@ -97,7 +97,7 @@ ExitCode exit_code_of_audit(const audit::AuditResult& result,
     ExitCode code = ExitCode::kHeld;
     for (const audit::Row& row : result.rows) {
         if (has_harm(row, fail_on)) return ExitCode::kViolated;
-        // A check of a repository must not pass for lack of runs.
+        // A CI check must not pass just because some runs were not made.
         const bool is_untried = row.runs == 0 && row.not_applicable.empty();
         if ((is_untried || !result.topics_left_out.empty()) && !fail_on.empty())
             code = ExitCode::kUndecided;
@@ -111,7 +111,8 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
                           const std::set<audit::Harm>& fail_on, const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
     const audit::AuditResult before = result_before_runs(deployment, cluster);
-    // These files remain if the audit is killed. They also show a wrong path before the long work.
+    // These files remain if the audit is killed. Writing them now also reveals an invalid path
+    // before the long simulation starts.
     auto written = write_audit(before, options.folder, junit, fail_on);
     if (!written && !is_out_of_space(written.error()))
         return print_error(ExitCode::kCannotWrite, written.error());
@@ -147,7 +148,7 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
     return exit_code_of_audit(*result, fail_on);
 }
 
-/// Returns a file that the audit has read and would write, if there is one.
+/// Returns the path of an input file that the audit would overwrite, if there is such a file.
 std::optional<std::string> overwritten_input(const AuditSettings& settings,
                                              const audit::Deployment& deployment,
                                              const std::filesystem::path& folder) {
@@ -165,8 +166,9 @@ std::optional<std::string> overwritten_input(const AuditSettings& settings,
     return std::nullopt;
 }
 
-/// Removes the results of an earlier audit, which would otherwise pass for those of an audit that
-/// ends while it reads its sources. The inputs are not all known yet, so other files are kept.
+/// Removes the results of an earlier audit. If the current audit stopped while it read its inputs,
+/// the old results would look like new results. All other files are kept, because they could be
+/// inputs.
 void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
     const std::pair<std::filesystem::path, const char*> results[] = {
         {junit, "<testsuite name=\"assize.audit\""},

@@ -6,7 +6,7 @@
 
 namespace assize::scenarios {
 
-/// The options of `assize audit` as the user wrote them. An empty option has its default.
+/// The options of `assize audit` as the user wrote them. An empty string selects the default.
 struct AuditSettings : HuntSettings {
     std::string bootstrap_server;
     std::string command_config;

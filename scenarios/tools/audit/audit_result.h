@@ -13,10 +13,11 @@
 
 namespace assize::scenarios::audit {
 
-/// The columns of the table.
+/// The kinds of impact that a fault can have. Each kind is a column of the audit's table.
 enum class Harm : std::uint8_t {
     kLost,
-    kNotRecovered,  // A node or a partition was still unusable or out of sync after the healing.
+    /// A node or a partition was still unusable or out of sync after the healing phase.
+    kNotRecovered,
     kDuplicated,
     kReordered,
     kSkipped,
@@ -37,79 +38,93 @@ struct ByHarm {
         return values[static_cast<std::size_t>(harm)];
     }
 };
-/// Returns true if a run can show the absence of the harm only by reading its records.
+/// Returns true if this impact can be ruled out only by reading the records of the run.
 constexpr bool is_harm_to_records(Harm harm) {
     return harm != Harm::kNotRecovered && harm < Harm::kWriteOutage;
 }
-/// A longer outage is harm. Kafka's default timeouts end an ordinary failover before that: the
-/// longest of them is a consumer's session of 45 s, which a rebalance follows.
+/// An outage counts as an impact only if it lasts longer than this. With Kafka's default timeouts,
+/// an ordinary failover ends sooner. The slowest case is a consumer's session timeout of 45 s,
+/// followed by a rebalance.
 inline constexpr sim::Duration kLongestFailover = sim::Duration::seconds(55);
 
-/// Topics that faults treat alike, and that one topic stands for in the simulation.
+/// A group of topics that react to faults in the same way. One simulated topic represents the whole
+/// group.
 struct TopicGroup {
-    std::string simulated;           // The name of that topic.
-    std::vector<std::string> names;  // Of the topics that a source lists.
-    std::string description;         // "2 replicas in 1 rack, min.insync.replicas=1, delete"
+    std::string simulated;           // The name of the simulated topic.
+    std::vector<std::string> names;  // The group's topics that the audit's inputs list.
+    std::string description;  // For example, "2 replicas in 1 rack, min.insync.replicas=1, delete".
     bool is_internal = false;
-    bool has_new_topics = false;  // Those that are created with the defaults of the brokers.
+    /// True if the group includes future topics that are created with the brokers' defaults.
+    bool has_new_topics = false;
 };
 
-/// The smallest change that cleared a cell when its runs were repeated.
+/// The smallest configuration change that prevented an impact when the runs were repeated.
 struct Fix {
     std::vector<Change> changes;
-    std::vector<Edit> edits;  // The same changes.
-    std::string price;        // In availability or latency, as measured in those runs.
-    std::int64_t runs = 0;    // Repeated without the harm.
+    std::vector<Edit> edits;  // The file edits that apply `changes`.
+    std::string price;  // The cost in availability or latency, as measured in the repeated runs.
+    std::int64_t runs = 0;  // The number of repeated runs, which no longer had the impact.
 };
 
-/// One kind of harm by one kind of fault.
+/// A cell of the audit's table. It describes one kind of impact caused by one kind of fault.
 struct Cell {
-    /// kConflict: a change clears the cell, but not together with the fixes of other cells.
+    /// The result of the search for a fix. kConflict means that a change prevents the impact, but
+    /// not when it is combined with the fixes of other cells.
     enum class Remedy : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime, kConflict };
 
-    std::int64_t runs = 0;                          // With this harm.
-    sim::Duration longest = sim::Duration::zero();  // Of an outage, also of a harmless one.
-    std::vector<std::size_t> groups = {};           // Harmed; indexes in AuditResult::groups.
-    std::string cause = {};                         // A sentence about the example.
-    /// The paths of a shrunk example, which begin with the audit's folder. Empty without harm.
+    std::int64_t runs = 0;  // The number of runs that had this impact.
+    /// The longest outage, even if it was too short to count as an impact.
+    sim::Duration longest = sim::Duration::zero();
+    /// The affected topic groups, as indexes in AuditResult::groups.
+    std::vector<std::size_t> groups = {};
+    std::string cause = {};  // A sentence that explains the impact in the example run.
+    /// The next three fields are the paths of the files of a shrunk example run. The paths start
+    /// with the audit's folder. They are empty if no run had the impact.
     std::string plan = {};
-    std::string timeline = {};  // SVG
-    std::string report = {};    // HTML
+    std::string timeline = {};  // An SVG file.
+    std::string report = {};    // An HTML file.
     Remedy remedy = Remedy::kNotNeeded;
-    std::optional<Fix> fix = std::nullopt;  // For kFound.
+    std::optional<Fix> fix = std::nullopt;  // Set only if `remedy` is kFound.
 };
 
-/// The frequency of a kind of fault in practice.
+/// How often a kind of fault occurs in practice.
 enum class Frequency : std::uint8_t {
-    kCommon,      // One node, client or message fails, or an operator restarts the nodes in turn.
-    kOccasional,  // Several nodes fail for one reason, or a crash meets a slow follower.
-    kRare,        // Hardware fails while replicas are missing, or on all hosts at once.
+    kCommon,  // One node, client or message fails, or an operator performs a rolling restart.
+    /// Several nodes fail for the same reason, or a node crashes while a follower is slow.
+    kOccasional,
+    kRare,  // Hardware fails while replicas are missing, or it fails on all hosts at once.
 };
 
 struct Row {
-    std::string fault;    // "disk-loss"
-    std::string subject;  // Begins a sentence, in the singular: "One lost disk".
+    std::string fault;  // The name of the fault, such as "disk-loss".
+    /// The fault as the singular subject of a sentence, such as "One lost disk".
+    std::string subject;
     std::int64_t runs = 0;
-    std::int64_t undecided = 0;       // Further runs, which ended without a verdict.
-    std::string not_applicable = {};  // The reason, if the cluster cannot have this fault.
+    /// The number of runs that ended without a verdict. They are not included in `runs`.
+    std::int64_t undecided = 0;
+    /// If the fault cannot occur in this cluster, this field gives the reason.
+    std::string not_applicable = {};
     ByHarm<Cell> cells = {};
-    std::string description = {};  // Sentences on the faults of its runs, with their lengths.
+    /// Sentences that describe the injected faults and their durations.
+    std::string description = {};
     Frequency frequency = Frequency::kCommon;
-    /// The runs, with or without a verdict, whose acknowledged records could not all be checked.
+    /// The number of runs in which some acknowledged records could not be checked. This includes
+    /// runs without a verdict.
     std::int64_t unchecked = 0;
-    std::string why_unchecked = {};  // Of one of these runs.
+    /// The reason why one of the unchecked runs could not be checked.
+    std::string why_unchecked = {};
 };
 
-/// Returns a key that is smaller for a cell that needs attention sooner. The more common fault
-/// comes first. Duplicates come last, because most applications must tolerate them anyway.
+/// Returns a sort key that is smaller for a more urgent cell. More common faults come first. Among
+/// the impacts, duplicates come last, because most applications must tolerate them anyway.
 inline std::pair<Frequency, int> urgency_of(const Row& row, Harm harm) {
     constexpr ByHarm<int> kRankByHarm{{0, 1, 6, 5, 2, 3, 4}};
     return {row.frequency, kRankByHarm[harm]};
 }
 
-/// A bug of Kafka that some runs met, or a violation without a known cause.
+/// A Kafka bug that occurred in some runs, or a violation without a known cause.
 struct KnownBug {
-    std::string caveat;  // Empty: the cause is not known.
+    std::string caveat;  // The id of the known cause. Empty if the cause is unknown.
     std::string summary;
     std::string workaround;
     std::string fault;
@@ -118,15 +133,20 @@ struct KnownBug {
 };
 
 struct AuditResult {
-    Deployment deployment;  // Its notes include those about the simulation, the weightiest first.
+    /// The audited deployment. Its notes include the notes about the simulation, and are sorted
+    /// with the most important first.
+    Deployment deployment;
     std::vector<TopicGroup> groups = {};
     std::vector<Row> rows = {};
     std::vector<KnownBug> known_bugs = {};
     std::string reproduce = {};  // The command that repeats these runs.
-    /// All fixes at once, if the runs of their rows were repeated so, and their cells stayed clear.
+    /// The combination of all fixes. It is set only if the affected rows were run again with this
+    /// combination, and none of the fixed impacts came back.
     std::optional<Fix> all_fixes = std::nullopt;
-    std::vector<std::string> topics_left_out = {};         // In no group: nothing is known of them.
-    std::optional<std::string> file_error = std::nullopt;  // Set if a plan did not fit on the disk.
+    /// The topics that belong to no simulated group. The audit says nothing about them.
+    std::vector<std::string> topics_left_out = {};
+    /// Set if a plan could not be written because the disk was full.
+    std::optional<std::string> file_error = std::nullopt;
     bool is_completed = false;  // False while the audit runs, and after it was interrupted.
 };
 

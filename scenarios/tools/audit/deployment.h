@@ -19,7 +19,7 @@ enum class Format : std::uint8_t {
     kServerProperties,
     kCompose,
     kStrimzi,
-    kHelmValues,         // Of Bitnami's chart.
+    kHelmValues,         // The values of Bitnami's Helm chart.
     kTopicDescriptions,  // The output of `kafka-topics --describe`.
     kJavaClient,
     kLibrdkafka,
@@ -27,7 +27,7 @@ enum class Format : std::uint8_t {
     kLiveCluster,
 };
 
-/// A file, or the bootstrap servers of a live cluster.
+/// An input of the audit: a file, or the bootstrap servers of a live cluster.
 struct Source {
     std::string path;
     Format format;
@@ -35,12 +35,12 @@ struct Source {
 
 /// A sentence about something that the audit assumed or ignored.
 struct Note {
-    /// The effect that it can have on the answer, the largest first.
+    /// The effect that the note can have on the audit's result, most serious first.
     enum class Weight : std::uint8_t { kLoss, kOutage, kNone };
     Weight weight;
     std::string text;
-    std::string path = {};  // Empty: of no file.
-    int line = 0;           // From 1; 0: the whole file.
+    std::string path = {};  // Empty if the note is not about a file.
+    int line = 0;           // Lines count from 1. The value 0 means the whole file.
 };
 
 struct KafkaVersion {
@@ -54,7 +54,7 @@ struct Node {
     std::int32_t id;
     model::config::ProcessRoles roles = model::config::ProcessRoles::kBroker;
     std::optional<std::string> rack = std::nullopt;
-    bool has_volume = true;               // False: see Deployment::erased_by.
+    bool has_volume = true;  // If false, Deployment::erased_by says when the node loses its files.
     model::config::Settings config = {};  // Only the keys that the user has set.
 
     bool is_broker() const { return roles != model::config::ProcessRoles::kController; }
@@ -66,78 +66,92 @@ struct Topic {
     std::string name;
     std::int32_t partitions = 1;
     std::int16_t replication_factor = 1;
-    std::vector<std::vector<std::int32_t>> assignment = {};  // By partition. Empty: not known.
+    /// The broker ids of each partition's replicas. Empty if the assignment is unknown.
+    std::vector<std::vector<std::int32_t>> assignment = {};
     model::config::Settings config = {};
 };
 
 /// A producer or a consumer.
 struct Client {
-    /// The one key of `config` that Java lacks. If it is "true", librdkafka stores the offset of a
-    /// record before the application processes it, and an automatic commit can include it.
+    /// The only key in `config` that the Java client does not have. If it is "true", librdkafka
+    /// stores the offset of a record before the application processes the record. An automatic
+    /// commit can then include this offset.
     static constexpr const char* kAutoOffsetStore = "enable.auto.offset.store";
 
     model::config::Scope scope;  // kProducer or kConsumer.
     std::size_t source;          // Index in Deployment::sources.
-    /// Under the keys of the Java client, with those defaults of its own library that differ.
+    /// The settings, under the key names of the Java client. They include the defaults of the
+    /// client's own library where these differ from the Java defaults.
     model::config::Settings config = {};
 };
 
-/// A change in the syntax of a user's file.
+/// A configuration change, written in the syntax of one of the user's files.
 struct Edit {
     enum class Kind : std::uint8_t {
-        kReplace,  // `text` replaces `lines` lines, from `line` on.
-        kInsert,   // `text` follows `line`.
-        kManual,   // `text` is a command or an instruction, since no file has the setting.
+        kReplace,  // `text` replaces `lines` lines, starting at `line`.
+        kInsert,   // `text` is inserted after `line`.
+        kManual,   // `text` is a command or an instruction, because no file contains the setting.
     };
     Kind kind;
-    std::string text;  // Whole lines with their indentation, without the last line feed.
+    std::string text;  // Complete lines with their indentation. The last line has no line feed.
     std::string path = {};
     int line = 0;
     int lines = 1;
     bool operator==(const Edit&) const = default;
 };
 
-/// An edit that waits for its setting. In its text, `{value}` stands for the value, `{key}` for the
-/// key, `{KEY}` for the key as a part of a variable's name, and `{TOPIC=2}` for the replication
-/// factor of that topic, which is 2 now.
+/// A template for an edit, which is filled in when a setting changes. Its text can contain these
+/// placeholders:
+/// - `{value}` is the new value.
+/// - `{key}` is the key.
+/// - `{KEY}` is the key as it is spelled in the name of an environment variable.
+/// - `{TOPIC=2}` is the replication factor of the topic TOPIC, which is currently 2.
 struct Place {
     Edit edit;
-    std::int32_t counted_elsewhere = 0;  // Is subtracted from a number of nodes.
-    /// fingerprint_of() the lines that it replaces, whose text could have a secret.
+    /// The number of nodes that are configured elsewhere. It is subtracted from a new node count.
+    std::int32_t counted_elsewhere = 0;
+    /// The fingerprint_of() the lines that the edit replaces. The lines themselves are not stored,
+    /// because they could contain a secret.
     std::optional<std::size_t> replaced = std::nullopt;
 };
 
 /// The part of a file that configures some nodes, a topic or a client.
 struct Section {
     model::config::Scope scope;
-    std::string topic = {};                              // For kTopic.
-    std::multimap<std::string, Place> places = {};       // By Change::key. All of a key are edited.
-    std::optional<Place> for_other_keys = std::nullopt;  // Only for Kafka's keys.
+    std::string topic = {};  // Set only if `scope` is kTopic.
+    /// The places to edit, by Change::key. A change edits all places that have its key.
+    std::multimap<std::string, Place> places = {};
+    /// The place that adds a Kafka setting that is not in `places`.
+    std::optional<Place> for_other_keys = std::nullopt;
 };
 
-/// The events that empty the disk of a node without a volume. Each includes the earlier ones.
+/// When a node without a volume loses its files. Each value includes the cases of the values before
+/// it.
 enum class ErasedBy : std::uint8_t {
-    kNewContainer,  // A container that is only restarted keeps its files.
-    kLostHost,      // Kubernetes then replaces the pod, and with it its emptyDir.
-    kEachRestart,   // The files are in memory.
+    kNewContainer,  // When the container is replaced. A restarted container keeps its files.
+    kLostHost,      // When the host is lost. Kubernetes then replaces the pod and its emptyDir.
+    kEachRestart,   // At every restart, because the files are in memory.
 };
 
-/// A user's Kafka and its clients, as far as the sources tell. Invariant: it holds no secret.
+/// The user's Kafka cluster and its clients, as far as the audit's inputs describe them.
+/// Invariant: a deployment contains no secrets.
 struct Deployment {
     std::vector<Source> sources = {};
-    std::optional<KafkaVersion> version = std::nullopt;  // None: no source tells.
-    std::vector<Node> nodes = {};                        // Empty: only clients or topics are known.
-    std::int32_t zookeepers = 0;                         // 0: KRaft.
+    std::optional<KafkaVersion> version = std::nullopt;  // Empty if no input specifies the version.
+    std::vector<Node> nodes = {};  // Empty if the inputs describe only clients or topics.
+    std::int32_t zookeepers = 0;   // The number of ZooKeeper servers. It is 0 in KRaft mode.
     bool zookeepers_have_volumes = true;
-    std::vector<Topic> topics = {};  // With the internal ones, if a source lists them.
+    std::vector<Topic> topics = {};  // Includes the internal topics if an input lists them.
     std::vector<Client> clients = {};
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
-    std::vector<Section> sections = {};     // For edits_of().
-    std::set<std::string> side_files = {};  // Were read because of a source, as .env is.
-    /// The release whose metadata or protocol the cluster still uses, if a source pins it.
+    std::vector<Section> sections = {};  // The editable parts of the files, which edits_of() uses.
+    /// Files that were read because an input depends on them, such as .env.
+    std::set<std::string> side_files = {};
+    /// The metadata version or inter-broker protocol version, if an input pins it to a release.
     std::optional<KafkaVersion> metadata_version = std::nullopt;
-    ErasedBy erased_by = ErasedBy::kNewContainer;  // For the weakest node.
+    /// When a node without a volume loses its files. If the nodes differ, this is the worst case.
+    ErasedBy erased_by = ErasedBy::kNewContainer;
     bool has_known_defaults = true;  // False if the sources describe topics, but no broker.
 
     /// Returns the release whose features the cluster has.
@@ -145,14 +159,15 @@ struct Deployment {
         return std::min(version.value_or(KafkaVersion()),
                         metadata_version.value_or(KafkaVersion()));
     }
-    /// Source: EligibleLeaderReplicasVersion; a new cluster has them from metadata version 4.1.
+    /// Returns true if the cluster uses eligible leader replicas (ELR).
+    /// Source: EligibleLeaderReplicasVersion. A new cluster enables ELR from metadata version 4.1.
     bool has_eligible_leaders() const {
         return zookeepers == 0 && feature_version() >= KafkaVersion{4, 1};
     }
     bool has_only_combined_nodes() const {
         return !nodes.empty() && std::ranges::all_of(nodes, &Node::is_combined);
     }
-    /// Returns the ids of the brokers that the assignments of the topics name.
+    /// Returns the ids of all brokers that appear in the replica assignments of the topics.
     std::set<std::int32_t> brokers_with_replicas() const {
         std::set<std::int32_t> ids;
         for (const Topic& topic : topics) {
@@ -165,19 +180,22 @@ struct Deployment {
 
 /// A change of one setting of a deployment.
 struct Change {
-    /// Keys that are not Kafka's. The first has scope kTopic, the others kBroker.
+    /// These keys are not Kafka settings. kReplicationFactor has the scope kTopic, and the other
+    /// keys have the scope kBroker.
     static constexpr const char* kReplicationFactor = "replication.factor";
-    static constexpr const char* kVolumes = "volumes";  // "true" or "false"
-    static constexpr const char* kBrokers = "brokers";  // Their number.
-    static constexpr const char* kVoters = "voters";    // Controllers, or ZooKeeper servers.
-    /// The number of racks that the nodes are spread over, or with kTopic the replicas.
+    static constexpr const char* kVolumes = "volumes";  // The value is "true" or "false".
+    static constexpr const char* kBrokers = "brokers";  // The number of brokers.
+    /// The number of controllers or ZooKeeper servers.
+    static constexpr const char* kVoters = "voters";
+    /// The number of racks that the nodes are spread over. With the scope kTopic, the number of
+    /// racks that the replicas are spread over.
     static constexpr const char* kRacks = "racks";
 
     model::config::Scope scope;  // kBroker, kTopic, kProducer or kConsumer.
-    std::string key;             // Kafka's, and for a client that of Java.
+    std::string key;  // Kafka's name of the key. For a client, this is the Java client's name.
     std::string present;
     std::string proposed;
-    std::vector<std::string> topics = {};  // For kTopic.
+    std::vector<std::string> topics = {};  // The topics to change, if `scope` is kTopic.
     bool operator==(const Change&) const = default;
 };
 

@@ -133,7 +133,7 @@ void add_anomaly(reports::Document& document, const History& history,
     document.table({}, std::move(rows));
 }
 
-/// Returns "lost-write (2 cases)".
+/// Returns a text such as "lost-write (2 cases)".
 std::string with_cases(checkers::AnomalyKind kind, const AnomalyGroup& group) {
     return fmt::format("{} ({})", to_string(kind),
                        reports::count_of(static_cast<std::int64_t>(group.count), "case"));
@@ -154,7 +154,7 @@ reports::Document result_of_history(const checkers::HistoryVerdict& verdict) {
     return {Tone::kBad, "INVALID", "the history has " + with_cases(verdict.findings.forbidden())};
 }
 
-/// Returns the result with a section for each kind of anomaly, which has at most two examples.
+/// Returns the report. It has a section with at most two examples for each kind of anomaly.
 reports::Document history_document(const HistoryReport& report) {
     const History& history = report.file.history;
     const checkers::HistoryFindings& findings = report.verdict.findings;
@@ -214,7 +214,7 @@ void print_history_json(const HistoryReport& report) {
     print_json(document);
 }
 
-// Parses a file with `read`. An error contains the file and the position.
+// Parses a file with `read`. An error message includes the file name and the position.
 template <class Read>
 auto read_file(const std::string& path, const Read& read)
     -> tl::expected<typename decltype(read(std::declval<std::istream&>()))::value_type,

@@ -12,7 +12,7 @@ struct CheckOptions {
     std::string history;
     std::string sub_via = "assign";
     bool ww_deps = false;
-    std::string contract;  // Empty: none.
+    std::string contract;  // Empty if no contract was given.
 };
 
 /// Checks the history in a file, and prints its anomalies.

@@ -31,7 +31,7 @@ namespace fs = std::filesystem;
 
 namespace {
 
-/// Line of the comment in the file of a failure that was fixed.
+/// The header line that marks a failure as fixed.
 constexpr std::string_view kFixed = "# fixed\n";
 
 sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path) {
@@ -55,7 +55,8 @@ sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path)
     return corpus_entry;
 }
 
-/// Returns false for failures that are no violation of a property, such as crashes.
+/// Returns true if a plan can expect the failure. Returns false for a failure that does not violate
+/// a guarantee, such as a crash.
 bool can_be_expected(const Failure& failure) {
     const std::vector<std::string>& names = format::property_names();
     return std::ranges::find(names, failure.property) != names.end();
@@ -217,7 +218,8 @@ reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
     return document;
 }
 
-/// Prints the JSON, the errors, and with --quiet the plans that had an unexpected result.
+/// Prints the errors, and the statuses as JSON if requested. With --quiet, prints the plans that
+/// had an unexpected result.
 void print_statuses(const std::vector<CorpusEntry>& corpus,
                     const std::vector<CorpusStatus>& corpus_statuses, const CommonOptions& common) {
     CorpusJson all = CorpusJson::array();

@@ -14,61 +14,66 @@
 
 namespace assize::scenarios {
 
-// The corpus: a folder with one plan file for each kind of failure that hunts have found:
-// `<folder>/<property>/<signature>.toml`. While the failure is open, the plan expects the property
-// to be violated, or the caveat of the failure, so that `assize run` of the file ends with exit
-// code 0. The plan of an application expects nothing: it fails until the application is mended.
+// A corpus is a folder with one plan file for each kind of failure that hunts have found. The path
+// of a file is `<folder>/<property>/<signature>.toml`.
+//
+// A failure is "open" until it is fixed. The plan of an open failure expects the violation or its
+// caveat, so `assize run` exits with code 0 for this plan. A plan for a real application has no
+// such expectation, and fails until the application is fixed.
 
 /// A plan file of the corpus.
 struct CorpusEntry {
     std::string path;
     Plan plan;
-    Failure failure;               // As recorded in the header of the file.
-    bool is_marked_fixed = false;  // By a line "# fixed" in the header.
-    /// Why this version of Assize cannot read the plan, which is then empty. Empty: it can.
+    Failure failure;               // The failure that is recorded in the header of the file.
+    bool is_marked_fixed = false;  // True if the header has the line "# fixed".
+    /// The reason why this version of Assize cannot read the plan. If it is set, `plan` is empty.
     std::string error = {};
 
-    /// Returns false if the failure was fixed: then the plan is a regression test, and must hold.
+    /// Returns true if the failure is not fixed yet. The plan of a fixed failure is a regression
+    /// test, and must pass.
     bool is_open() const;
-    /// Returns the violations that count in a run of the plan: all, if it was found with --strict.
+    /// Returns which violations count in a run of the plan. All violations count if the failure was
+    /// found with --strict.
     Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
-    /// Returns the limits of such a run. They deny the caveat of the failure.
+    /// Returns the limits for a run of the plan. They treat the failure's caveat as a failure.
     AttemptLimits limits() const;
 };
 
-/// Returns the place of a failure in a corpus: "<property>/<signature>.toml".
+/// Returns the relative path of a failure in a corpus: "<property>/<signature>.toml".
 std::string place_in_corpus(const Failure& failure);
 
-/// Returns all files of a corpus, sorted by path. A folder that does not exist is empty.
-/// Fails: it is no folder; a file cannot be read, or lacks the comment that says which failure it
-/// is.
+/// Returns all files of a corpus, sorted by path. A missing folder counts as an empty corpus.
+/// Fails: the path is not a folder, a file cannot be read, or a file is missing the header comment
+/// that identifies its failure.
 sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string& folder);
 
-/// Returns the plan of the open failure with the same signature; null if there is none.
+/// Returns the entry of the unfixed failure with the same signature, or null if there is no such
+/// entry.
 const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failure& failure);
 
-/// Writes the plan of an open failure, and returns its path. Replaces an older file of the same
-/// signature; no incomplete file is ever visible. `note` is added to the header as comments; it
-/// can have several lines.
-/// Fails: with an error message that names the file.
+/// Writes the plan of an unfixed failure, and returns its path. Atomically replaces an older file
+/// with the same signature. `note` is added to the header as a comment, and can have several lines.
+/// Fails: the file cannot be written. The error message names the file.
 sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,
                                            const Failure& failure, const std::string& note = {});
 
-/// Turns a file into a regression test: from now on its plan must hold. Fails: like keep().
+/// Marks a failure as fixed, so that its plan becomes a regression test that must pass.
+/// Fails: the file cannot be written.
 sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry);
 
-/// The result of a plan of the corpus, compared with its file.
+/// The result of running a corpus plan, compared with the failure that its file records.
 enum class CorpusStatus : std::uint8_t {
-    kStillFails,  // An open failure happens as recorded.
-    kFixed,       // An open failure does not happen any more, and nothing else fails.
-    kStillHolds,  // A fixed failure stays fixed.
-    kFailsAgain,  // A fixed failure happens again, or another one.
-    kFailsAnew,   // An open failure was replaced by one with another signature.
-    kStale,       // The run has no verdict: the plan does not fit this version of Assize.
+    kStillFails,  // The failure is not marked as fixed, and still occurs.
+    kFixed,       // The failure is not marked as fixed, but the plan now passes.
+    kStillHolds,  // The failure is marked as fixed, and the plan still passes.
+    kFailsAgain,  // The failure is marked as fixed, but the plan fails again, in any way.
+    kFailsAnew,   // The failure is not marked as fixed, and the plan now fails in a different way.
+    kStale,       // The run has no verdict, because the plan does not fit this version of Assize.
 };
 std::string_view to_string(CorpusStatus corpus_status);
 
-/// Compares the outcome of the plan with the file.
+/// Compares the outcome of a run with the failure that the corpus entry records.
 CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& outcome);
 
 /// The options of `assize corpus`.

@@ -22,7 +22,8 @@ void add_seed(FailureKind& kind, std::uint64_t seed) {
     if (kind.seeds.size() > kSeedsOfKind) kind.seeds.pop_back();
 }
 
-/// Hashes are combined with XOR, so that the order in which runs end does not matter.
+/// Returns the hash of one run. The caller combines these hashes with XOR, so that the order in
+/// which the runs end does not matter.
 std::uint64_t hash_of_run(std::uint64_t seed, std::uint64_t trace_hash) {
     sim::RunningHash hash;
     hash.add(seed);
@@ -72,7 +73,7 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     }
     const Failure& failure = outcome.failures.front();
     FailureKind* kind = find_kind(result_.kinds, failure);
-    // Only the first shard runs the corpus. The others rely on its files.
+    // Only the first shard runs the corpus. The other shards look up known failures in its files.
     if (!kind && options_.shard.index > 0) {
         const CorpusEntry* corpus_entry = find_open(options_.corpus, failure);
         if (corpus_entry) kind = &add_known(*corpus_entry, failure, outcome);
@@ -153,7 +154,8 @@ void Findings::report() const {
     if (options_.on_new_kind) options_.on_new_kind(result_);
 }
 
-/// Keeps the plan in the corpus at once: the hunt can end at any time.
+/// Adds a new kind of failure. Saves its plan in the corpus immediately, because the hunt can end
+/// at any time.
 FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
                                 const CorpusEntry* replayed, const Outcome& outcome) {
     const std::string command =
@@ -188,9 +190,11 @@ std::string Findings::origin_of(const FailureKind& kind) const {
     return fmt::format("found by assize {} with: {}", options_.git, kind.reproduce);
 }
 
-/// A failure that cannot be written is not lost: the result has its seed.
+/// Saves the plan in the corpus. Even if the file cannot be written, the failure can be reproduced,
+/// because the result contains its seed.
 void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
-    if (kind.failure.signature.ends_with(kNotAsExpected)) return;  // The scenario has it all.
+    // No plan file is needed, because the scenario itself reproduces this failure.
+    if (kind.failure.signature.ends_with(kNotAsExpected)) return;
     const auto corpus_entry = keep(options_.keep_in, plan, kind.failure, note);
     if (corpus_entry) {
         kind.plan_file = *corpus_entry;

@@ -10,29 +10,29 @@
 
 namespace assize::scenarios {
 
-/// Collects the outcomes of a hunt, and keeps the plan of each new kind of failure.
+/// Collects the outcomes of a hunt, and saves the plan of each new kind of failure.
 class Findings {
 public:
-    /// Requires: `options` outlives this.
+    /// Requires: `options` outlives this object.
     explicit Findings(const HuntOptions& options);
 
     void add_fresh(std::uint64_t seed, const Outcome& outcome);
     void add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome);
-    /// Adds a run whose trace was another one when it was run again.
-    /// `replayed` is the source of the plan; null for a fresh seed.
+    /// Records a run that produced a different trace when it was repeated. `replayed` is the corpus
+    /// entry that the plan came from, or null for a new seed.
     void add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
                         const Outcome& second);
-    /// Replaces the plan of a kind by a smaller one.
+    /// Replaces the plan of a kind of failure with a smaller plan.
     void add_shrunk(std::size_t kind, const Shrunk& shrunk);
 
     HuntResult& result() { return result_; }
     const HuntResult& result() const { return result_; }
-    /// Returns the plan of the shortest run of a kind, which is the quickest to shrink.
-    /// Requires: the corpus did not have the kind.
+    /// Returns the plan of the shortest run with this failure, which is the quickest to shrink.
+    /// Requires: the failure was not already in the corpus.
     const Plan& plan_of(const FailureKind& kind) const {
         return shortest_.at(kind.failure.signature).plan;
     }
-    /// Returns the number of kinds that the corpus did not have.
+    /// Returns the number of kinds of failure that were not already in the corpus.
     std::int64_t new_kinds() const;
 
 private:
@@ -55,7 +55,8 @@ private:
 
     const HuntOptions& options_;
     HuntResult result_;
-    std::map<std::string, FailedRun> shortest_;  // Of new kinds, by signature.
+    /// The shortest run of each new kind of failure, by signature.
+    std::map<std::string, FailedRun> shortest_;
 };
 
 }  // namespace assize::scenarios

@@ -15,10 +15,10 @@
 namespace assize::scenarios {
 namespace {
 
-/// The number of runs for each kind of fault.
+/// The number of runs in which each kind of fault is tried alone.
 constexpr std::size_t kRunsOfSingleFault = 8;
 
-/// Returns what one run shows.
+/// Returns the data loss and the suggested settings of one run that had a single kind of fault.
 SingleFault single_fault_in(const Outcome& outcome) {
     SingleFault one{.runs = 1, .runs_with_loss = outcome.run_impact.lost > 0 ? 1 : 0};
     for (const checkers::Advice& advice : outcome.advice) {
@@ -28,13 +28,14 @@ SingleFault single_fault_in(const Outcome& outcome) {
     return one;
 }
 
-/// Finds the kinds of faults that lose acknowledged records by themselves. A run has several kinds,
-/// so each is tried alone: in the first plans of `seeds` that have it, without their other faults.
-/// Returns the results by the name of the kind; those so far if the runs are interrupted.
+/// Finds the kinds of faults that lose acknowledged records on their own. A normal run mixes
+/// several kinds. For each kind, this function takes the first plans in `seeds` that contain the
+/// kind, and runs them without their other faults. Returns the results by the name of the kind. The
+/// results are partial if the runs are interrupted.
 std::map<std::string, SingleFault> try_single_faults(const Workers::MakePlan& plan_of,
                                                      const std::vector<std::uint64_t>& seeds,
                                                      const RunPlansOptions& options) {
-    // By round, so that each kind has a run before any has two.
+    // Arrange the runs in rounds, so that every kind runs once before any kind runs twice.
     std::vector<std::vector<std::pair<std::uint64_t, std::string_view>>> rounds(kRunsOfSingleFault);
     std::map<std::string_view, std::size_t> chosen;
     for (const std::uint64_t seed : seeds) {
@@ -64,41 +65,44 @@ std::map<std::string, SingleFault> try_single_faults(const Workers::MakePlan& pl
 }
 
 constexpr std::int64_t kNsPerSecond = 1'000'000'000;
-/// Passing runs that are run again: one of so many.
+/// One in this many passing runs is repeated to check that it is deterministic.
 constexpr std::uint64_t kRepeatEvery = 64;
-/// Parts of the budget, in percent. Runs end before all of it is over, so that results are written
-/// in time; and earlier if there is a failure to shrink.
+/// The percentage of the time budget that the search may use. The search ends before the budget
+/// does, so that the results are written in time. It ends even earlier if a failure must be shrunk.
 constexpr std::int64_t kSearchPart = 95;
 constexpr std::int64_t kSearchPartWithFailures = 70;
-/// The part for single kinds of faults, at the end of the search.
+/// The percentage of the budget for trying each kind of fault alone, at the end of the search.
 constexpr std::int64_t kSingleFaultsPart = 15;
 /// The time to shrink one kind of failure if there is no budget.
 constexpr std::int64_t kShrinkSeconds = 60;
-/// In a short budget some kinds are shrunk rather than none.
+/// The minimum time to shrink one kind of failure. With a short budget, it is better to shrink some
+/// failures properly than to give each failure too little time.
 constexpr std::int64_t kLeastShrinkSeconds = 5;
 
-/// Numbers the runs of a hunt: first the plans of the corpus, then fresh seeds.
+/// Assigns job numbers to the runs of a hunt. The corpus plans come first, followed by new seeds.
 class HuntJobs {
 public:
-    /// Requires: `options` outlives this.
+    /// Requires: `options` outlives this object.
     explicit HuntJobs(const HuntOptions& options)
         : options_(options), replays_(options.shard.index == 0 ? options.corpus.size() : 0) {}
 
     bool is_replay(std::uint64_t job) const { return job < replays_; }
     const CorpusEntry& corpus_entry(std::uint64_t job) const { return options_.corpus.at(job); }
-    /// Requires: `job` is no replay.
+    /// Requires: `job` does not replay a corpus plan.
     std::uint64_t run(std::uint64_t job) const { return job - replays_; }
     std::uint64_t seed(std::uint64_t job) const { return seed_of_run(run(job)); }
     std::uint64_t seed_of_run(std::uint64_t number) const {
         return options_.seed + number * options_.shard.count + options_.shard.index;
     }
-    /// The plans of the corpus expect their failures, which count here all the same.
+    /// Returns the plan of a job. A corpus plan expects its own failure. This expectation is
+    /// removed, because the hunt must still report the failure.
     Plan plan(std::uint64_t job) const {
         if (!is_replay(job)) return options_.source.plan(seed(job));
         Plan plan = corpus_entry(job).plan;
         std::erase_if(plan.expect,
                       [](auto& each) { return each.second != checkers::Status::kHeld; });
-        // A scenario has expected this guarantee to hold, although nothing promises it.
+        // The original scenario expected this guarantee to hold, although the configuration does
+        // not provide the guarantee. Restore this expectation.
         const std::string& property = corpus_entry(job).failure.property;
         if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
             plan.expect[property] = checkers::Status::kHeld;
@@ -113,7 +117,8 @@ private:
 
 bool is_same(const Outcome& first, const Outcome& second) {
     using enum Outcome::Ending;
-    if (first.ending == kOverLimit || second.ending == kOverLimit) return true;  // Of real time.
+    // A run that hit the real-time limit can stop at any point, so its trace is not comparable.
+    if (first.ending == kOverLimit || second.ending == kOverLimit) return true;
     return first.trace_hash == second.trace_hash && first.ending == second.ending;
 }
 
@@ -153,8 +158,9 @@ private:
     const Stopwatch stopwatch_;
     Findings findings_;
     std::uint64_t next_ = 0;
-    std::map<std::uint64_t, Outcome> first_outcomes_;  // Of the jobs that are run again.
-    std::deque<std::uint64_t> repeats_;                // Those that have to begin yet.
+    /// The first outcome of each job that is being repeated.
+    std::map<std::uint64_t, Outcome> first_outcomes_;
+    std::deque<std::uint64_t> repeats_;  // The jobs whose repetition has not started yet.
 };
 
 HuntResult Hunt::go() {
@@ -188,7 +194,7 @@ void Hunt::search_with(JobPool& workers) {
     }
 }
 
-/// Returns none if no further run has to begin.
+/// Returns the next job to start, or std::nullopt if no more runs should start.
 std::optional<std::uint64_t> Hunt::next_job() {
     if (!repeats_.empty()) {
         const std::uint64_t job = repeats_.front();
@@ -198,7 +204,8 @@ std::optional<std::uint64_t> Hunt::next_job() {
     if (jobs_.is_replay(next_)) return next_++;
     const HuntLimits& limits = options_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    const std::uint64_t before = jobs_.seed(next_) - options_.seed;  // Runs of all shards.
+    // The number of earlier runs in all shards.
+    const std::uint64_t before = jobs_.seed(next_) - options_.seed;
     if (limits.runs && before >= static_cast<std::uint64_t>(*limits.runs)) return std::nullopt;
     return next_++;
 }
@@ -232,7 +239,8 @@ bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const 
 
 // --- The faults that lose records.
 
-/// The swarm draws another configuration for each run, so only a scenario has one answer.
+/// Returns true if runs of a scenario file lost records. Losses in the swarm have no single
+/// explanation, because the swarm chooses a different configuration for each run.
 bool Hunt::has_losses_to_explain() const {
     const auto& seeds = findings_.result().loss_seeds;
     return !seeds.empty() && !options_.source.file(seeds.front()).empty();
@@ -240,7 +248,7 @@ bool Hunt::has_losses_to_explain() const {
 
 void Hunt::explain_losses() {
     HuntResult& result = findings_.result();
-    // The first seeds follow those with a loss, for the kinds that these lack.
+    // Append the first seeds of the hunt, to cover kinds of faults that no run with a loss had.
     std::vector<std::uint64_t> seeds = result.loss_seeds;
     for (std::uint64_t run = 0; std::cmp_less(run, result.runs) && run < kLossSeeds; ++run) {
         const std::uint64_t seed = jobs_.seed_of_run(run);
@@ -276,7 +284,7 @@ void Hunt::shrink_all() {
     }
 }
 
-/// Returns the time for the next one of so many kinds.
+/// Returns the time available for shrinking the next failure, if `kinds` failures remain.
 std::int64_t Hunt::seconds_to_shrink(std::size_t kinds) const {
     if (!options_.limits.budget_seconds) return kShrinkSeconds;
     const std::int64_t end = *options_.limits.budget_seconds * kNsPerSecond * kSearchPart / 100;

@@ -20,51 +20,55 @@ namespace assize::scenarios {
 /// The source of the plans of a hunt. Both functions are pure.
 struct PlanSource {
     std::function<Plan(std::uint64_t seed)> plan;
-    std::function<std::string(std::uint64_t seed)> reproduce;  // The command that repeats the run.
-    /// The scenario file of the seed; empty if there is none.
+    /// Returns the command that repeats the run of a seed.
+    std::function<std::string(std::uint64_t seed)> reproduce;
+    /// Returns the scenario file that a seed uses, or an empty string if it uses no file.
     std::function<std::string(std::uint64_t seed)> file;
 };
 
-/// The end of a hunt: whatever comes first. None: no limit.
+/// A hunt ends as soon as it reaches any of these limits. An empty value means no limit.
 struct HuntLimits {
     std::optional<std::int64_t> runs = std::nullopt;
-    /// The real time, with shrinking. A quarter of it is reserved for that.
+    /// The limit on real time, including shrinking. If there are failures, a quarter of this time
+    /// is reserved for shrinking.
     std::optional<std::int64_t> budget_seconds = std::nullopt;
-    std::optional<std::int64_t> kinds = std::nullopt;  // New kinds of failures.
+    /// The limit on the number of new kinds of failure.
+    std::optional<std::int64_t> kinds = std::nullopt;
 };
 
 struct HuntOptions {
     PlanSource source;
     std::string command = {};  // See HuntPart.
-    std::uint64_t seed = 1;    // Of the first run. The next run has the next seed.
+    std::uint64_t seed = 1;    // The seed of the first run. Later runs use consecutive seeds.
     Shard shard = {};
     HuntLimits limits = {};
     int workers = 1;
-    Ranks* ranks = nullptr;  // Other processes that run seeds, too: see assist_hunt().
+    Ranks* ranks = nullptr;  // Other processes that also run seeds. See assist_hunt().
     AttemptLimits of_run = {};
     int wall_seconds_of_run = 60;
-    std::vector<CorpusEntry> corpus = {};  // Run first, by the shard with index 0.
-    /// Failures that are known, but not understood: the names of their plans, by signature.
+    /// The shard with index 0 runs these plans before any new seeds.
+    std::vector<CorpusEntry> corpus = {};
+    /// The failures that are known but not understood. Maps each signature to the name of its plan.
     std::map<std::string, std::string> open_plans = {};
     std::string keep_in = {};  // The corpus folder for new failures.
-    std::string git = {};      // Noted in their files.
+    std::string git = {};      // The git revision that is recorded in new corpus files.
     std::function<Shrunk(const Plan&, const Failure&, const ShrinkOptions&)> shrink = {};
     std::function<bool()> interrupted = {};
     /// Called after each run, and about ten times a second.
     std::function<void(const HuntResult& so_far)> on_progress = {};
-    /// Called when a failure of a new kind was kept, and when it was shrunk.
+    /// Called after a new kind of failure has been saved, and again after it has been shrunk.
     std::function<void(const HuntResult& so_far)> on_new_kind = {};
 };
 
-/// Runs the plans of the corpus, then fresh seeds, and collects the failures by signature. Keeps
-/// the plan of each new kind before it is shrunk, and the shrunk one after it.
+/// Runs the plans of the corpus and then new seeds, and groups the failures by signature. The plan
+/// of each new kind of failure is saved immediately, and is replaced after shrinking.
 ///
-/// Each run that failed, and each 64th of the others, is run again. If the trace differs, that is a
-/// failure of the property "determinism".
+/// Every failed run and every 64th passing run is repeated. If the second trace differs from the
+/// first, the hunt reports a "determinism" failure.
 HuntResult hunt(const HuntOptions& options);
 
-/// Runs seeds for the hunt() of rank 0. Returns false if that rank was lost.
-/// Requires: `options` has ranks, and the same source of plans as rank 0.
+/// Runs seeds on behalf of the hunt() in MPI rank 0. Returns false if rank 0 stopped responding.
+/// Requires: `options.ranks` is set, and the source of plans is the same as in rank 0.
 bool assist_hunt(const HuntOptions& options);
 
 }  // namespace assize::scenarios

@@ -42,14 +42,14 @@
 namespace assize::scenarios {
 namespace {
 
-/// The files of a hunt that describe its result. They are written at the beginning, after each new
-/// kind of failure, and at the end, so that a hunt that is killed leaves what it found.
+/// The result files of a hunt. They are written at the start, after each new kind of failure, and
+/// at the end, so that the findings survive if the hunt is killed.
 struct HuntFiles {
     std::filesystem::path folder;
-    std::filesystem::path junit;  // Empty: no JUnit file is written.
+    std::filesystem::path junit;  // Empty if no JUnit file should be written.
 
-    /// Returns an error message for each file that could not be written. `trouble`: as for
-    /// to_junit().
+    /// Writes the files, and returns an error message for each file that could not be written.
+    /// `trouble` says why the hunt does not pass, apart from its failures. It may be empty.
     std::vector<std::string> write(const HuntResult& result, const std::string& trouble) const;
 
     std::filesystem::path page() const { return folder / "hunt.html"; }
@@ -75,7 +75,7 @@ std::vector<std::string> HuntFiles::write(const HuntResult& result,
 /// The conditions for a hunt to pass, besides having no failure.
 struct HuntRequirements {
     bool all_probes = false;
-    bool all_parts = false;  // All shards are in it, and have ended.
+    bool all_parts = false;  // If true, every shard must be present and finished.
 };
 
 bool has_kind(const HuntResult& result, const char* property) {
@@ -88,7 +88,7 @@ std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
     return count == result.endings.end() ? 0 : count->second;
 }
 
-/// A reason other than its failures for which a hunt does not pass.
+/// A reason why a hunt does not pass, other than a failure that it found.
 struct HuntError {
     ExitCode code = ExitCode::kHeld;
     std::string why = {};
@@ -111,7 +111,8 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (demands.all_probes && !missing.empty()) {
         return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
     }
-    // The runs of other scenarios must not hide one that tests nothing.
+    // Check each scenario separately, so that a scenario that tests nothing is not hidden by
+    // others.
     for (const auto& [scenario, best] : result.best_exit_codes) {
         const auto code = static_cast<ExitCode>(best);
         if (code <= ExitCode::kViolated || code == ExitCode::kCrashed) continue;
@@ -132,11 +133,11 @@ ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
     return result.kinds.empty() ? trouble.code : ExitCode::kViolated;
 }
 
-/// No further plan is run for its explanation after this time.
+/// The time limit for explaining failures. After this time, no more example runs are started.
 constexpr std::int64_t kExplainingNs = 10'000'000'000;
 
-/// Runs a plan in another process, which may crash, and returns the folder of the run. Returns an
-/// empty path if there is none.
+/// Runs a plan in a child process, because the run may crash. Returns the run folder, or an empty
+/// path if no folder was written.
 std::filesystem::path run_example(const std::string& plan, const std::filesystem::path& out) {
     std::error_code error;
     std::filesystem::remove(out / "latest", error);
@@ -152,7 +153,7 @@ void add_story(FailureKind& kind, const std::filesystem::path& folder) {
     reports::Story story = reports::make_story(run->summary, run->log);
     const checkers::PropertyVerdict* about = story.headline.about;
     if (!about || about->name != kind.failure.property) {
-        // The story may be about a known cause that the hunt accepts.
+        // Skip the explanation if it describes a different known cause, which the hunt accepts.
         if (about && about->caveat && about->caveat->id != kind.failure.caveat) return;
         if (story.headline.tone == reports::Tone::kGood) return;
         if (!story.headline.limit) story.reasons.push_back(sentence_about(kind.failure));
@@ -162,7 +163,8 @@ void add_story(FailureKind& kind, const std::filesystem::path& folder) {
     kind.story_folder = folder.string();
 }
 
-/// Explains the failures that have a recorded session or a small plan, which is cheap to run.
+/// Adds an explanation to each failure that has a recorded session or a small plan. Only a small
+/// plan is cheap enough to run again.
 void add_stories(HuntResult& result, const std::filesystem::path& folder) {
     const Stopwatch stopwatch;
     for (std::size_t i = 0; i < result.kinds.size(); ++i) {
@@ -178,12 +180,12 @@ void add_stories(HuntResult& result, const std::filesystem::path& folder) {
     }
 }
 
-/// Explains the shrunk failures, writes the files, and prints the result as the common options say:
-/// the report or the JSON, annotations for GitHub Actions, and errors.
+/// Finishes a hunt. Explains the shrunk failures and writes the result files. Then prints the
+/// report or the JSON, the annotations for GitHub Actions, and the errors, as `common` specifies.
 ///
-/// Returns the exit code: that of the worst failure, unless the hunt was interrupted or could not
-/// write its results. kUndecided if a run exceeded its limits, no run was decided, or a part is
-/// missing.
+/// Returns the exit code of the worst failure, unless the hunt was interrupted or could not write
+/// its results. Returns kUndecided if a run exceeded its limits, if no run was decided, or if a
+/// shard is missing.
 ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common) {
     const HuntError trouble = trouble_of(result, demands);
@@ -193,7 +195,7 @@ ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const Hunt
     const ExitCode code = exit_code_of_hunt(result, trouble);
     if (common.json) fmt::print("{}", to_hunt_json(result, std::string(build_info().git_revision)));
     CommonOptions output = common;
-    output.quiet = common.quiet && result.kinds.empty();  // A failure is never hidden.
+    output.quiet = common.quiet && result.kinds.empty();  // Failures are shown even with --quiet.
     const std::string page = unwritten.empty() ? files.page().string() : "";
     print_document(hunt_document(result, {.trouble = trouble.why, .exit_code = code, .page = page}),
                    output);
@@ -206,7 +208,8 @@ ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const Hunt
 
 constexpr const char* kHuntNotEnded = "the hunt has not ended";
 
-/// Prints the first seed before anything can go wrong. Standard output starts with the result.
+/// Prints the first seed before anything can go wrong. This goes to standard error, because
+/// standard output must start with the result.
 void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
@@ -226,10 +229,11 @@ HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& 
     return result;
 }
 
-/// Writes the first files, and connects the hunt to its files, its progress line and Ctrl-C.
+/// Writes the initial result files. Installs the callbacks that update these files, show progress,
+/// and react to Ctrl-C.
 void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFiles& files,
                 ProgressLine& progress, const CommonOptions& common) {
-    // This file is GoogleTest's sign that a program knows about shards.
+    // By GoogleTest's convention, a program creates this file to show that it supports sharding.
     if (const char* path = std::getenv("GTEST_SHARD_STATUS_FILE")) std::ofstream touched(path);
     options.interrupted = InterruptGuard::is_interrupt_requested;
     options.on_new_kind = [&](const HuntResult& so_far) { files.write(so_far, kHuntNotEnded); };
@@ -262,7 +266,8 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     if (settings.strict) serve.emplace_back("--strict");
     for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
-    // The faults of a session depend on the requests of a first session, so only a hunt has them.
+    // Only another hunt can reproduce a session, because the session's faults depend on the
+    // requests that the hunt observes in its first session.
     hunt.source.reproduce = [command = hunt.command, first = hunt.seed](std::uint64_t seed) {
         const std::string option = " --seed " + seed_text(first);
         return std::string(command).replace(command.find(option), option.size(),
@@ -303,8 +308,8 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
                        "the hunt cannot start: " + refusal.why);
 }
 
-/// Reads the result of a part. Its folder may have been moved here from another machine, so plans
-/// are looked for in it first.
+/// Reads the result of one shard. Looks for the plans in the shard's folder first, because the
+/// folder may have been copied from another machine.
 sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
     std::error_code ignored;
     const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
@@ -317,7 +322,7 @@ sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
     return part;
 }
 
-/// Copies the plan of a kind into the merged corpus. Returns an error message if that fails.
+/// Copies the plan of a failure into the merged corpus. Returns an error message if copying fails.
 std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) {
     if (kind.plan_file.empty()) return std::nullopt;
     const fs::path to = corpus / place_in_corpus(kind.failure);
@@ -343,14 +348,16 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     if (!settings.command.empty()) return run_application_hunt(settings, common);
     if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
     const std::unique_ptr<Ranks> ranks = settings.join_ranks();
-    // The ranks share all seeds, and mpirun starts one rank for each core.
+    // Under MPI, the default is one shard and one worker, because the ranks share all seeds and
+    // mpirun starts one rank for each core.
     if (ranks && settings.shard.empty()) settings.shard = "1/1";
     if (ranks && settings.workers.empty()) settings.workers = "1";
     auto options = hunt_options(settings);
     if (!options) return print_error(options.error());
     options->ranks = ranks.get();
     if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
-    // If a rank ended at the SIGTERM of mpirun, rank 0 would be killed before its report.
+    // Survive the SIGTERM from mpirun. If this rank exited, mpirun would kill rank 0 before rank 0
+    // has written its report.
     const InterruptGuard interrupt_guard;
     if (assist_hunt(*options)) return ExitCode::kHeld;
     return print_error(ExitCode::kInternal, "rank 0 does not respond");

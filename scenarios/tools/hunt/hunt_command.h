@@ -7,7 +7,7 @@
 
 namespace assize::scenarios {
 
-/// Carries out `assize hunt`, and writes and prints its result.
+/// Runs `assize hunt`, and writes and prints its result.
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common);
 
 /// The options of `assize merge`.

@@ -21,7 +21,8 @@ constexpr double kNsInSecond = 1e9;
 
 }  // namespace
 
-// JsonMembers finds these functions by their arguments, so they are in no anonymous namespace.
+// These functions must not be in an anonymous namespace, because JsonMembers finds them by
+// argument-dependent lookup.
 
 static void members(JsonMembers& json, FailureKind& kind) {
     members(json, kind.failure);
@@ -134,7 +135,7 @@ sim::Result<HuntResult, std::string> read_hunt_json(std::string_view text,
         HuntResult result;
         JsonMembers(json, JsonMembers::Direction::kRead).transfer(result);
         return result;
-    } catch (const std::exception& error) {  // Of the library for JSON, or BadJsonMember.
+    } catch (const std::exception& error) {  // A JSON library error or BadJsonMember.
         return sim::Failure(fmt::format("{} is not the result of a hunt: {}", path, error.what()));
     }
 }

@@ -8,13 +8,14 @@
 
 namespace assize::scenarios {
 
-/// The file in the folder of a hunt that has its result. `assize merge` reads it.
+/// The name of the result file in the folder of a hunt. `assize merge` reads this file.
 inline constexpr const char* kHuntFile = "hunt.json";
 
-/// Returns the result as one JSON object: docs/hunt.md#huntjson.
+/// Returns the result as one JSON object. The format is described in docs/hunt.md#huntjson.
 std::string to_hunt_json(HuntResult result, const std::string& git);
 
-/// Reads what to_hunt_json() returned. Fails: with an error message that names `path`.
+/// Parses the output of to_hunt_json().
+/// Fails: the text is invalid. The error message names `path`.
 sim::Result<HuntResult, std::string> read_hunt_json(std::string_view text, const std::string& path);
 
 }  // namespace assize::scenarios

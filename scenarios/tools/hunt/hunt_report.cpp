@@ -31,9 +31,10 @@ using reports::grouped;
 using reports::Tone;
 
 constexpr std::size_t kAnnotations = 9;
-constexpr std::size_t kCausesShown = 3;  // A longer list of caveats or open runs is a detail.
+/// A longer list of caveats or unexplained runs is moved to the details of the report.
+constexpr std::size_t kCausesShown = 3;
 
-/// Returns what the runs with a failure did, in words that continue "14 runs".
+/// Describes a failure with a phrase that can follow "14 runs", such as "duplicated records".
 std::string effect_of_failure(const Failure& failure) {
     static const std::map<std::string_view, std::string_view> kEffects{
         {kCrashProperty, "crashed the simulator"},
@@ -66,7 +67,7 @@ std::string label_of_failure(const Failure& failure) {
     return failure.signature.ends_with(kNotAsExpected) ? "NOT AS EXPECTED" : "FAILED";
 }
 
-/// Returns "crash (2), cut (1)".
+/// Returns a text such as "crash (2), cut (1)".
 std::string with_counts(const std::map<std::string, std::int64_t>& counts) {
     std::vector<std::string> parts;
     for (const auto& [name, count] : counts)
@@ -101,7 +102,8 @@ private:
     std::string share(std::int64_t count) const {
         return fmt::format("{} of {}", grouped(std::min(count, result_.runs)), runs(result_.runs));
     }
-    /// Returns true if the hunt drew its clusters at random, and some of them are unsafe by design.
+    /// Returns true if the hunt generated random clusters. Some of these clusters are deliberately
+    /// unsafe.
     bool is_swarm() const { return !result_.sessions && result_.best_exit_codes.contains(""); }
 
     // --- The first lines.
@@ -375,7 +377,8 @@ private:
     Document document_;
 };
 
-/// Escapes a text for a workflow command. `more` has the characters that end a property.
+/// Escapes a text for a GitHub Actions workflow command. `more` lists additional characters to
+/// escape, which would otherwise end a property of the command.
 std::string for_github(std::string_view text, std::string_view more) {
     std::string escaped;
     for (const char c : text) {

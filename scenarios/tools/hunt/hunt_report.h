@@ -12,12 +12,13 @@
 
 namespace assize::scenarios {
 
-/// The information for the report of a hunt that is not in its result.
+/// The additional information that the report of a hunt needs besides the HuntResult.
 struct HuntReportOptions {
-    std::string trouble = {};  // As for to_junit().
+    /// The reason why the hunt does not pass, apart from its failures. Empty if there is no reason.
+    std::string trouble = {};
     std::optional<ExitCode> exit_code = std::nullopt;
     std::string page = {};  // The path of hunt.html, which the report names. May be empty.
-    /// Set if the report will be a file in this folder. It then has links and pictures.
+    /// Set if the report is written to a file in this folder. Such a report has links and pictures.
     std::optional<std::filesystem::path> folder = std::nullopt;
 };
 
@@ -28,11 +29,11 @@ reports::Document hunt_document(const HuntResult& result, const HuntReportOption
 /// Returns the coverage probes that no run reached.
 std::vector<Probe> missing_probes(const HuntResult& result);
 
-/// Returns the state of a running hunt in one line.
+/// Returns a one-line summary of the progress of a running hunt.
 std::string hunt_progress(const HuntResult& result);
 
-/// Returns the commands that show failures beside the code in GitHub Actions. GitHub shows only
-/// ten for each step, so the last one counts the remaining failures.
+/// Returns the workflow commands that show failures as annotations in GitHub Actions. GitHub shows
+/// only ten annotations for each step, so the last annotation counts the remaining failures.
 std::string github_annotations(const HuntResult& result);
 
 }  // namespace assize::scenarios

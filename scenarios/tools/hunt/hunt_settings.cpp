@@ -27,7 +27,7 @@
 namespace assize::scenarios {
 namespace {
 
-/// A file of the hunt: a scenario, or a plan of which only the seed is changed.
+/// An input file of the hunt. It is a scenario, or a plan in which only the seed varies.
 struct HuntedFile {
     std::string path;
     std::string text;
@@ -36,7 +36,8 @@ struct HuntedFile {
     std::variant<Scenario, Plan> content = Plan{};
 };
 
-/// Returns the settings of a run: those of the user, and those drawn from [hunt] for other keys.
+/// Returns the settings of a run. These are the user's settings, plus random values from the [hunt]
+/// table for the keys that the user did not set.
 std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed) {
     std::vector<std::string> settings = file.settings;
     const auto* scenario = std::get_if<Scenario>(&file.content);
@@ -46,7 +47,7 @@ std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed
         const auto has_key = [&](const std::string& own) { return own.starts_with(key); };
         if (std::ranges::none_of(file.settings, has_key)) settings.push_back(std::move(drawn));
     }
-    // Not every combination is possible.
+    // Some random combinations are invalid. In that case, use only the user's settings.
     if (!read_scenario(file.text, file.path, settings, file.broker_file)) settings = file.settings;
     settings.emplace_back("hunt.in_runs=true");
     return settings;
@@ -97,8 +98,8 @@ PlanSource swarm_source(const PlanChoice& swarm) {
             .file = [](std::uint64_t) { return std::string(); }};
 }
 
-/// Reads the files, or uses the swarm if there are none. `choice` applies to each of them.
-/// The seed of a run determines the file, too.
+/// Returns a source of plans that uses the given files, or the swarm if `paths` is empty. `choice`
+/// applies to every file. The seed of a run also selects its file.
 sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& paths,
                                                const PlanChoice& choice) {
     if (paths.empty()) {
@@ -128,8 +129,9 @@ sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& p
     return PlanSource{plan_for, reproduce, file_of};
 }
 
-/// Returns the plans for the sessions of an application; all have `app`. Without a path their
-/// cluster is the default of `assize serve`. Fails: kUsage unless there is at most one scenario.
+/// Returns a source of plans for the sessions of an application. Every plan has `app`. If `paths`
+/// is empty, the plans use the default cluster of `assize serve`.
+/// Fails: the error is kUsage if there are several paths, or if the path is the swarm.
 sim::Result<PlanSource, LoadError> application_source(const std::vector<std::string>& paths,
                                                       const PlanChoice& choice) {
     const std::string path = paths.empty() ? "" : paths.front();
@@ -145,10 +147,10 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
     };
     const Plan first = TRY(load(1));
     const auto plan_for = [load, first](std::uint64_t seed) {
-        Plan plan = load(seed).value_or(first);  // The file may be gone.
+        Plan plan = load(seed).value_or(first);  // The file may have been deleted.
         plan.seed = seed;
         if (plan.app) return plan;
-        // The application takes the place of the clients, as in `assize serve`.
+        // The application replaces the simulated clients, as in `assize serve`.
         plan.producers.clear();
         plan.consumers.clear();
         plan.pipelines.clear();
@@ -162,11 +164,13 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
 /// A hunt without --runs and --budget ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
 
-/// Sessions mostly wait. Their default number is limited by the memory of applications.
+/// Sessions spend most of their time waiting, so several can share a core. The default number of
+/// sessions is limited by the memory that applications need.
 constexpr std::int64_t kSessionsOfCore = 5;
 constexpr std::int64_t kSessionsUsual = 20;
 
-/// Returns the revision that is checked out here, or that of this program.
+/// Returns the git revision of the working directory. Outside a repository, returns the revision
+/// from which this program was built.
 std::string revision_here() {
     const auto git = run_and_capture({"git", "rev-parse", "HEAD"}, StandardError::kDropped);
     const bool is_known = git && git->exit_status == 0 && !git->standard_output.empty();
@@ -176,10 +180,11 @@ std::string revision_here() {
 std::uint64_t seed_of_revision(const std::string& revision) {
     sim::RunningHash hash;
     hash.add(std::string_view(revision));
-    return hash.value() >> 24U;  // Ten hex digits.
+    return hash.value() >> 24U;  // Keep ten hex digits.
 }
 
-/// Sets `into` to a number of at least `least`. Does nothing if the option is empty.
+/// Parses an option into `into`. Returns an error unless the text is a number of at least `least`.
+/// Does nothing if the text is empty.
 template <class Number>
 std::optional<LoadError> take_number(std::string_view option, const std::string& text,
                                      std::uint64_t least, Number& into) {
@@ -238,15 +243,16 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     if (settings.broker_config) command += " --broker-config " + for_shell(*settings.broker_config);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
     if (!settings.speed.empty()) command += " --speed " + for_shell(settings.speed);
-    // The lengths of the faults of an application depend on it.
+    // Include the budget, because it determines the durations of the faults for an application.
     if (!settings.command.empty() && !settings.budget.empty())
         command += " --budget " + for_shell(settings.budget);
     return command + policy_options(settings.caveats, settings.strict) +
            application_words(settings);
 }
 
-/// Removes the plans that other kinds of hunts have kept: with --strict, --deny or a planted bug
-/// that this one does not have, or of another application. Prints the errors of stale plans.
+/// Skips the corpus plans that belong to a different kind of hunt. These are plans for another
+/// application, and plans that need a --strict, a --deny or a planted bug that this hunt does not
+/// use. Prints an error for each plan that can no longer be read.
 void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
     std::set<std::string> expected_to_hold;
@@ -280,7 +286,7 @@ std::optional<LoadError> take_open_plans(const PlanChoice& choice, HuntOptions& 
     const auto plans = read_corpus((library_folder() / kOpenSubject).string());
     if (!plans) return bad_input(plans.error());
     for (const CorpusEntry& each : *plans) {
-        // A failure of a planted bug is no known one, even if it has the same signature.
+        // Compare the planted bugs too, because a different bug can produce the same signature.
         if (each.plan.cluster.bug != choice.bug) continue;
         options.open_plans.emplace(each.failure.signature, std::filesystem::path(each.path).stem());
     }

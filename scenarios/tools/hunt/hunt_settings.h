@@ -12,7 +12,7 @@
 
 namespace assize::scenarios {
 
-/// The options of `assize hunt` as the user wrote them. Empty: the default.
+/// The options of `assize hunt` as the user wrote them. An empty string selects the default.
 struct HuntSettings {
     std::vector<std::string> paths;
     std::string seed;
@@ -27,28 +27,30 @@ struct HuntSettings {
     std::string junit;
     std::string bug;
     std::string speed;
-    std::vector<std::string> command;  // The application; empty: simulated clients.
+    /// The command that starts the application. If it is empty, the hunt uses simulated clients.
+    std::vector<std::string> command;
     std::vector<std::string> settings;
     std::optional<std::string> broker_config;
     checkers::CaveatPolicy caveats;
     bool strict = false;
     bool all_probes = false;
     bool no_shrink = false;
-    /// Only the full program links MPI, so it supplies join_mpi_ranks().
+    /// The full program sets this to join_mpi_ranks(), because only the full program links MPI.
     std::unique_ptr<Ranks> (*join_ranks)() = nullptr;
 
-    /// Returns the folder for the results: `out`, or a folder of the shard below out/.
+    /// Returns the folder for the results. This is `out` if it is set, and otherwise a folder for
+    /// the shard below out/.
     std::filesystem::path folder(const Shard& part) const;
 };
 
-/// Returns " -- COMMAND ARG..." for a shell, or nothing if there is no command.
+/// Returns " -- COMMAND ARG..." with shell quoting, or an empty string if there is no command.
 std::string application_words(const HuntSettings& settings);
 
 /// Sets `seed`, `shard`, `limits` and `workers`. Returns an error for an invalid option.
 std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options);
 
-/// Reads the files that the options name, and returns the hunt without its callbacks.
-/// Fails: kUsage for an invalid option, kBadInput for an invalid file.
+/// Reads the files that the settings name, and returns the options of the hunt without callbacks.
+/// Fails: the error is kUsage for an invalid option, and kBadInput for an invalid file.
 sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings);
 
 }  // namespace assize::scenarios

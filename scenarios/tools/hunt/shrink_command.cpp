@@ -47,7 +47,7 @@ Outcome run_once(const Plan& plan, const AttemptLimits& limits) {
                          {.limits = limits, .interrupted = InterruptGuard::is_interrupt_requested});
 }
 
-/// Explains why there is no failure to work with.
+/// Returns an error that explains why the run does not have the requested failure.
 LoadError no_failure(const std::string& path, const std::string& property, const Outcome& outcome) {
     if (InterruptGuard::is_interrupt_requested()) return {ExitCode::kInterrupted, "interrupted"};
     if (outcome.ending == Outcome::Ending::kNoVerdict) {
@@ -69,8 +69,9 @@ LoadError no_failure(const std::string& path, const std::string& property, const
                                                path, property, outcome.failures.front().property)};
 }
 
-/// Returns shrunk.toml in the folder of a run, or x-shrunk.toml beside the plan x.toml. A plan of a
-/// corpus is replaced, because a corpus has one file for each kind of failure.
+/// Returns the default path for the shrunk plan: shrunk.toml in a run folder, or x-shrunk.toml next
+/// to a plan x.toml. A corpus plan is overwritten, because a corpus has only one file for each kind
+/// of failure.
 std::string default_output(const FailingPlan& failing) {
     const std::filesystem::path path = failing.path;
     const std::string stem = path.stem().string();
@@ -153,7 +154,7 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     const std::string path = plan_path_of(run_or_plan);
     auto plan = TRY(read_only_plan(path));
     Outcome outcome = run_once(plan, limits);
-    // A plan of a corpus expects the failure that it was kept for.
+    // Put expected failures first, because a corpus plan expects the failure that it was saved for.
     std::stable_partition(
         outcome.failures.begin(), outcome.failures.end(), [&](const Failure& failure) {
             return plan.expect.contains(failure.property) ||
@@ -178,7 +179,7 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
         return print_error(ExitCode::kCannotWrite, file.error());
     }
     const InterruptGuard interrupt_guard;
-    // The smallest plan so far is always on disk, so that an interrupted search can continue.
+    // Always write the smallest plan so far to disk, so that an interrupted search can be resumed.
     sim::Result<void, std::string> written;
     const auto write = [&](const Shrunk& so_far) {
         const std::string note = note_of(so_far, failing->plan);

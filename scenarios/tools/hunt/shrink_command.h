@@ -14,15 +14,15 @@ namespace assize::scenarios {
 
 /// A plan whose run fails.
 struct FailingPlan {
-    std::string path;  // Of the plan file.
+    std::string path;  // The path of the plan file.
     Plan plan;
     Failure failure;
 };
 
-/// Reads a plan, or that of a run folder, and runs it in another process. `property`: the failure
-/// to return; if it is empty, the leading one.
-/// Fails: kBadInput if there is no such plan, or its run has no verdict; kNothingRan if it has no
-/// such failure.
+/// Reads a plan from a file or a run folder, and runs it in a child process. `property` selects the
+/// failure to return. If it is empty, the main failure of the run is returned.
+/// Fails: the error is kBadInput if the plan does not exist or its run has no verdict. The error is
+/// kNothingRan if the run does not have the failure.
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
                                                       const std::string& property,
                                                       const AttemptLimits& limits);
@@ -34,7 +34,8 @@ struct ShrinkCommandOptions {
     std::string property;
     int workers = number_of_cores();
     int seconds = 60;
-    AttemptLimits limits = {.caveats = {}};  // A bug of Kafka is a failure, as for `assize run`.
+    /// By default, a known Kafka bug counts as a failure, as it does in `assize run`.
+    AttemptLimits limits = {.caveats = {}};
 };
 
 /// Reduces a failing run to the smallest plan that still fails, and writes that plan.

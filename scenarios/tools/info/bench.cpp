@@ -20,8 +20,8 @@ namespace fs = std::filesystem;
 const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline", "hunt",
                                            "serve",  "audit",   "scale",    "proxy"};
 
-// Finds a separate program with benchmarks. It is beside this one in a build tree, and in
-// libexec/assize after an installation.
+// Finds a separate benchmark program. In a build tree it is next to this program, and in an
+// installation it is in libexec/assize.
 std::optional<fs::path> find_bench_program(const std::string& name) {
     const fs::path here = fs::read_symlink("/proc/self/exe").parent_path();
     for (const fs::path& folder : {here, here.parent_path() / "libexec" / "assize"}) {

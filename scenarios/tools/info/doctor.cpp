@@ -22,10 +22,10 @@ namespace {
 /// A Debian package that the build requires.
 struct Package {
     std::string name;
-    std::optional<std::string> version;  // Unset: not installed.
+    std::optional<std::string> version;  // Empty if the package is not installed.
 };
 
-/// Returns the packages in packages.txt, or nothing if dpkg is not available.
+/// Returns the packages in packages.txt, or std::nullopt if dpkg is not available.
 std::optional<std::vector<Package>> inspect_packages() {
     std::vector<std::string> command{"dpkg-query", "--show",
                                      "--showformat=${db:Status-Status} ${Package} ${Version}\n"};
@@ -35,7 +35,7 @@ std::optional<std::vector<Package>> inspect_packages() {
         packages.push_back(Package{.name = std::string(name), .version = std::nullopt});
     }
 
-    // Drops the errors about unknown packages, since the output shows them as well.
+    // Discard dpkg's errors about unknown packages, because its output already reveals them.
     const auto answer = run_and_capture(command, StandardError::kDropped);
     if (!answer) return std::nullopt;
 
@@ -51,12 +51,14 @@ std::optional<std::vector<Package>> inspect_packages() {
 struct DoctorReport {
     const BuildInfo& build;
     Machine machine;
-    std::string picture_error;                     // Empty if all formats can be drawn.
-    std::optional<std::vector<Package>> packages;  // Those of a build: none if it is installed.
-    std::vector<std::string> missing;              // Names of packages.
+    std::string picture_error;  // Empty if all formats can be drawn.
+    /// The packages that a build requires. Not set for an installed program.
+    std::optional<std::vector<Package>> packages;
+    std::vector<std::string> missing;  // The names of the missing packages.
 };
 
-// Graphviz loads its renderers at run time, so only a drawing shows that they are there.
+// Draws a test picture in each format, and returns the error or an empty string. Graphviz loads its
+// renderers at run time, so only drawing shows whether they are installed.
 std::string try_to_draw() {
     using Format = reports::Graphviz::Format;
     reports::Graphviz graphviz;
@@ -138,7 +140,7 @@ void print_doctor_json(const DoctorReport& report) {
                                 {"required", or_null(each.required)},
                                 {"found", or_null(each.found)}});
     }
-    Json packages;  // Null if unknown.
+    Json packages;  // Null if the packages are unknown.
     if (report.packages) {
         packages = Json::array();
         for (const Package& each : *report.packages) {

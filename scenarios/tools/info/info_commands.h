@@ -11,7 +11,7 @@ namespace assize::scenarios {
 /// The options of `assize list`.
 struct ListOptions {
     std::string what;
-    std::string group;  // Empty: all groups of scenarios.
+    std::string group;  // If empty, all groups of scenarios are listed.
 };
 
 /// Prints one of the lists of scenarios, faults, guarantees and so on.
@@ -36,8 +36,9 @@ ExitCode run_schema(const SchemaOptions& options, const CommonOptions& common);
 /// The options of `assize bench`.
 struct BenchOptions {
     std::string benchmark = "kernel";
-    std::string out;                     // Empty: standard output.
-    std::vector<std::string> of_script;  // Options of `hunt` and `scale`, as "--name=value".
+    std::string out;  // If empty, the results go to standard output.
+    /// The options for the `hunt` and `scale` benchmarks, in the form "--name=value".
+    std::vector<std::string> of_script;
 };
 
 /// Starts the separate program that contains a benchmark.

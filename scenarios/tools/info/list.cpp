@@ -28,7 +28,7 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-/// Returns a list that begins with a sentence about its entries.
+/// Starts the document for a list, with a sentence that introduces the entries.
 reports::Document list_of(std::string introduction) {
     reports::Document document(reports::Tone::kGood, "", "");
     document.paragraph(std::move(introduction));
@@ -77,7 +77,7 @@ std::string subject_of(const LibraryScenario& scenario) {
     return scenario.path.parent_path().filename();
 }
 
-/// The scenarios for a first look, in the order in which to run them.
+/// The scenarios that a new user should try first, in the recommended order.
 constexpr std::string_view kFirstScenarios[] = {"leader_crash", "acks_one_loses", "rolling_restart",
                                                 "auto_commit_repeats", "exactly_once_pipeline"};
 
@@ -218,7 +218,7 @@ Json probes_json() {
 // --- Caveats.
 
 void add_caveats(reports::Document& document, const Json&) {
-    // In the order of checkers::Evidence.
+    // These descriptions are in the order of checkers::Evidence.
     constexpr const char* kGrounds[] = {"seen only in the simulation",
                                         "follows from Kafka's source code", "documented by Kafka",
                                         "reproduced on a real Kafka"};

@@ -9,7 +9,7 @@ namespace assize::scenarios {
 
 namespace {
 
-// Finds the line "model name : ...", which only exists on x86.
+// Returns the "model name" from /proc/cpuinfo. This line exists only on x86.
 std::string processor_name() {
     std::ifstream file("/proc/cpuinfo");
     for (std::string line; std::getline(file, line);) {

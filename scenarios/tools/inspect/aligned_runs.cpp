@@ -10,7 +10,8 @@ bool is_same(const DescribedEvent& one, const DescribedEvent& other) {
     return one.who == other.who && one.what == other.what;
 }
 
-/// lengths[i][j]: how many events can share a row from one[i] and other[j] on.
+/// lengths[i][j] is the length of the longest common subsequence of the events that start at one[i]
+/// and at other[j].
 using Lengths = std::vector<std::vector<std::size_t>>;
 
 Lengths lengths_of(const std::vector<DescribedEvent>& one,

@@ -9,14 +9,14 @@
 
 namespace assize::scenarios {
 
-/// An event of a run in words, and its place in the log.
+/// The description of an event, and the event's index in the log.
 struct DescribedEvent {
     std::size_t index;
-    std::string who;   // "broker-1"; empty if no process stated it.
-    std::string what;  // "crashed"
+    std::string who;   // The process, such as "broker-1". Empty if no process reported the event.
+    std::string what;  // What happened, such as "crashed".
 };
 
-/// One row of two runs side by side: an event that happened in both, or in only one of them.
+/// One row in a side-by-side comparison of two runs. Its event occurred in one or both runs.
 struct AlignedRow {
     std::optional<DescribedEvent> one = std::nullopt;
     std::optional<DescribedEvent> other = std::nullopt;
@@ -24,8 +24,9 @@ struct AlignedRow {
     const DescribedEvent& event() const { return one ? *one : *other; }
 };
 
-/// Aligns the events of two runs, whatever their times: events with the same process and the same
-/// words share a row, as many as possible. Both runs stay in order.
+/// Aligns the events of two runs, ignoring their times. Events with the same process and the same
+/// description can share a row. The result has as many shared rows as possible, and preserves the
+/// order of both runs.
 std::vector<AlignedRow> aligned(const std::vector<DescribedEvent>& one,
                                 const std::vector<DescribedEvent>& other);
 

@@ -34,9 +34,11 @@ bool breaks(const checkers::Verdict& verdict, const std::string& property) {
     return found && found->has_violation();
 }
 
-/// Returns the run that is most like a failed one but does not fail: the same plan with one fault
-/// left out. It is the latest possible fault, because both runs are the same until it begins.
-/// Fails: kUsage if the run has not failed, or fails without any of its faults, too.
+/// Returns the passing run that is most similar to a failed run. It has the same plan with one
+/// fault removed. The latest possible fault is removed, because the two runs are identical until
+/// this fault starts.
+/// Fails: the error is kUsage if the run did not fail, or if it still fails after any single fault
+/// is removed.
 sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& failed,
                                                         const CommonOptions& common) {
     if (auto real = refuse_real_run(failed.path)) return sim::Failure(std::move(*real));
@@ -60,18 +62,21 @@ sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& faile
                               failed.path, faults.size())));
 }
 
-/// The first difference of two runs, and what both say about the same subject.
+/// The first difference between two runs, and the events of both runs about the same subjects.
 struct RunComparison {
-    std::optional<std::size_t> first_difference;        // The number of events before it, if any.
-    std::vector<checkers::SubjectRange> subjects = {};  // Empty: the faults and their effects.
-    /// The events of both timelines: a few from before the first difference, then all.
+    /// The number of events before the first difference. Empty if the runs are identical.
+    std::optional<std::size_t> first_difference;
+    /// The subjects to compare. If empty, the faults and their effects are compared.
+    std::vector<checkers::SubjectRange> subjects = {};
+    /// The events of both timelines. They start a few events before the first difference.
     std::vector<AlignedRow> rows = {};
 };
 
-/// Rows of events that both runs have, before the first difference.
+/// The number of common events that are shown before the first difference.
 constexpr std::size_t kCommonRows = 3;
 
-/// Returns the place in a log of the event that follows so many; none if the run has ended there.
+/// Returns the log index of the event that follows the first `events` events of the run. Returns
+/// std::nullopt if the run has no more events.
 std::optional<std::size_t> place_after(const reports::EventLog& log, std::size_t events) {
     return log.find(sim::EventId(events + 1));
 }
@@ -90,7 +95,7 @@ public:
           from_(place_after(run.log, *comparison.first_difference).value_or(run.log.size())) {
         const reports::TimelineOptions options{.subjects = comparison.subjects,
                                                .rows_most = rows_most};
-        std::size_t rows = 0;  // From the first difference on.
+        std::size_t rows = 0;  // Counts the rows, starting at the first difference.
         for (const auto& page : reports::make_timelines(run.log, run.summary.verdict, options)) {
             for (const auto& row : page.rows) {
                 const auto index = run.log.find(row.event);
@@ -104,13 +109,14 @@ public:
         }
     }
 
-    /// Adds the events that the timeline of the other run shows, so that none seems to be missing
-    /// here that happened in both.
+    /// Adds the events of this run that the other run's timeline shows. Otherwise an event that
+    /// occurred in both runs could appear to be missing from this run.
     void complete(const ShownRun& other, const std::set<std::size_t>& shown_there) {
         std::map<Words, int> missing;
         std::set<std::string_view> kinds;
         for (const std::size_t place : shown_there) {
-            if (place < other.from_) {  // The same event in both.
+            // Before the first difference, an event has the same id in both runs.
+            if (place < other.from_) {
                 if (const auto here = run_.log.find(other.run_.log[place].id))
                     places_.insert(*here);
                 continue;
@@ -150,7 +156,7 @@ private:
     std::set<std::size_t> places_;
 };
 
-/// Leaves out all but the last rows before the first difference.
+/// Removes the rows before the first difference, except for the last kCommonRows rows.
 void drop_common_rows(RunComparison& comparison, const ShownRun& one, const ShownRun& other) {
     const auto is_common = [&](const AlignedRow& row) {
         return (row.one ? one : other).is_before_difference(row.event());
@@ -160,8 +166,9 @@ void drop_common_rows(RunComparison& comparison, const ShownRun& one, const Show
     if (common > kCommonRows) comparison.rows.erase(comparison.rows.begin(), end - kCommonRows);
 }
 
-/// `rows_most`: for each timeline. The log of a long run is read again, with the events that the
-/// comparison is about. Fails: a trace cannot be read.
+/// Compares two runs. `rows_most` limits the rows of each timeline. The log of a long run is only
+/// an excerpt, so it is read again to get the events that the comparison needs.
+/// Fails: a trace cannot be read.
 sim::Result<RunComparison, std::string> compare(ExaminedRun& one, ExaminedRun& other,
                                                 std::size_t rows_most) {
     const auto difference = TRY(find_first_difference(one.log, other.log));
@@ -194,11 +201,12 @@ reports::Document::Row row_of_run(const char* which, const ExaminedRun& run) {
     return {which, fmt::format("{}{}. {}", run.path, on, headline.line())};
 }
 
-/// Returns "orders-0 offset 418, producer-1/222".
+/// Returns a text such as "orders-0 offset 418, producer-1/222".
 std::string subjects_in_words(const std::vector<checkers::SubjectRange>& subjects) {
     std::string words;
     for (const checkers::SubjectRange& each : subjects) {
-        if (each.kind == "leader_epoch") continue;  // Beside the records of the partition.
+        // Skip leader epochs, because the records of their partition are listed as well.
+        if (each.kind == "leader_epoch") continue;
         if (!words.empty()) words += ", ";
         words += each.name;
         if (each.kind == "records") words += fmt::format(" offset {}", each.begin);

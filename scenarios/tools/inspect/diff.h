@@ -11,7 +11,7 @@ namespace assize::scenarios {
 /// The options of `assize diff`.
 struct DiffOptions {
     std::string one;
-    std::string other;  // Empty: the nearest passing run.
+    std::string other;  // If empty, the most similar passing run is used.
     std::size_t rows = 24;
 };
 

@@ -17,7 +17,9 @@ namespace assize::scenarios {
 
 /// The options of `assize log`.
 struct LogOptions {
-    std::vector<std::string> words;  // The run, and the further values of "--kind a b".
+    /// The positional arguments. They contain the run, and extra option values such as the "b" in
+    /// "--kind a b".
+    std::vector<std::string> words;
     std::vector<std::string> kinds;
     std::vector<std::string> processes;
     std::string about;
@@ -32,13 +34,14 @@ ExitCode run_log(LogOptions options, const CommonOptions& common);
 /// The options of `assize show`.
 struct ShowOptions {
     std::string run;
-    std::optional<std::string> event;  // "38" or "#38"
+    std::optional<std::string> event;  // The id of the event, written as "38" or "#38".
 };
 
 /// Prints one event in detail, with its causes and its neighbours.
 ExitCode run_show(const ShowOptions& options, const CommonOptions& common);
 
-/// Returns an event as in the trace file, with the text of reports in "who" and "line".
+/// Returns an event in the JSON format of the trace file. The additional members "who" and "line"
+/// contain the description that reports use.
 nlohmann::ordered_json event_json(const reports::EventLog& log, const reports::Describer& describer,
                                   std::size_t index);
 
@@ -46,9 +49,9 @@ nlohmann::ordered_json event_json(const reports::EventLog& log, const reports::D
 std::string event_line(const reports::EventLog& log, const reports::Describer& describer,
                        std::size_t index);
 
-/// Parses a time of a run: "2943.190" (milliseconds, as in reports), "2.9s", "300us". Does not
-/// change `moment` if `text` is empty. Returns an error with the name of the option if `text` is
-/// invalid.
+/// Parses a time within a run, such as "2943.190" (milliseconds, as in reports), "2.9s" or "300us".
+/// Does not change `moment` if `text` is empty. If `text` is invalid, returns an error message that
+/// names the option.
 std::optional<std::string> parse_time_option(std::string_view option, const std::string& text,
                                              std::optional<sim::Instant>& moment);
 

@@ -14,7 +14,7 @@
 
 namespace assize::scenarios {
 
-/// A run with its plan, for commands that explain it.
+/// A run together with its plan. The commands that explain a run use this type.
 struct ExaminedRun {
     std::string path;  // The folder or file that the user named.
     Plan plan;
@@ -22,9 +22,9 @@ struct ExaminedRun {
     reports::EventLog log;
 };
 
-/// Reads the folder of a run. Runs the plan or scenario if `path` is a file, or if the folder has a
-/// plan but no trace.
-/// Fails: kBadInput, or the exit code of a run without a verdict.
+/// Reads the folder of a run. If `path` is a file, or a folder that has a plan but no trace, runs
+/// the plan or scenario instead.
+/// Fails: the input is invalid (kBadInput), or the run has no verdict (the run's exit code).
 sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const CommonOptions& common);
 
 /// Runs a plan. Fails: the run has no verdict.
@@ -35,13 +35,13 @@ sim::Result<ExaminedRun, LoadError> examine(const Plan& plan, const std::string&
 struct BegunFault {
     std::size_t fault;  // Index in Plan::faults.
     sim::Instant at;
-    std::string what;  // "crash broker-1"
+    std::string what;  // A description such as "crash broker-1".
 };
 
-/// Returns the faults that began, in the order of time.
+/// Returns the faults that started, in chronological order.
 std::vector<BegunFault> faults_in(const reports::EventLog& log);
 
-/// Returns the start of the faults phase. None if the run ended before.
+/// Returns the start of the faults phase, or std::nullopt if the run ended before this phase.
 std::optional<sim::Instant> start_of_faults(const reports::EventLog& log);
 
 }  // namespace assize::scenarios

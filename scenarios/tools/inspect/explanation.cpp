@@ -12,8 +12,8 @@ using namespace sim::literals;
 
 namespace {
 
-/// Returns the likelihood from each of these times on, in the same order. If interrupted, some have
-/// fewer futures.
+/// Returns the likelihood of the failure for futures that start at each of the given times. After
+/// an interrupt, some results are based on fewer futures.
 std::vector<Likelihood> likelihoods(const Plan& plan, const std::string& property,
                                     const std::vector<sim::Instant>& times,
                                     const ExplainOptions& options) {
@@ -40,7 +40,8 @@ std::vector<Likelihood> likelihoods(const Plan& plan, const std::string& propert
     return results;
 }
 
-/// The time from "before" a step to the step. Messages that are on their way then have arrived.
+/// How long before a step its "before" futures start. This is long enough for messages that are in
+/// transit at that time to arrive before the step.
 constexpr sim::Duration kLead = 10_ms;
 
 std::optional<Failure> failure_of(const Plan& plan, const std::string& property,
@@ -52,7 +53,8 @@ std::optional<Failure> failure_of(const Plan& plan, const std::string& property,
     return *found;
 }
 
-/// The times at which the futures of the steps begin. Never before an earlier step.
+/// The times at which the futures before and after a step start. Neither time is earlier than the
+/// previous step.
 struct Moments {
     sim::Instant before;
     sim::Instant after;

@@ -14,11 +14,12 @@
 
 namespace assize::scenarios {
 
-/// The share of the futures of a run in which a property still breaks. A future is the same run up
-/// to `from`, and then has other latencies, timeouts and torn pages. The faults of the plan remain.
+/// Counts the futures of a run in which a guarantee is still violated. A future is a run that is
+/// identical to the original until `from`, and then has different random latencies, timeouts and
+/// torn pages. It has the same faults as the original.
 struct Likelihood {
     sim::Instant from;
-    int futures = 0;  // Runs that came to a verdict.
+    int futures = 0;  // The number of futures that reached a verdict.
     int failed = 0;
     bool is_certain() const { return futures > 0 && failed == futures; }
 };
@@ -26,40 +27,46 @@ struct Likelihood {
 /// The causes of a failure, found by running variations of its plan.
 struct Explanation {
     Failure failure = {};
-    std::vector<NeededFault> needed = {};  // Without any one of them the failure does not happen.
+    /// The faults that the failure needs. Removing any one of them prevents the failure.
+    std::vector<NeededFault> needed = {};
 
-    /// The likelihood of the failure around a step of the witness.
+    /// The likelihood of the failure before and after one step of the witness. The witness is the
+    /// short list of events that shows how the violation happened.
     struct Step {
-        Likelihood before;  // Shortly before the step.
-        Likelihood after;   // Right after it.
+        Likelihood before;  // For futures that start shortly before the step.
+        Likelihood after;   // For futures that start right after the step.
     };
-    std::vector<Step> steps = {};  // In the order of the witness.
+    std::vector<Step> steps = {};  // One entry for each step, in chronological order.
 
-    /// Returns the first step after which all futures fail, from this and each later step on. None
-    /// if no step is like that, or if they already fail before the first one.
+    /// Returns the index of the step that made the failure certain: all futures fail after this
+    /// step and after every later step. Returns std::nullopt if there is no such step, or if all
+    /// futures already fail before the first step.
     std::optional<std::size_t> point_of_no_return() const;
 };
 
 struct ExplainOptions {
     Judged judged = Judged::kPromises;
     int workers = 1;
-    int futures = 8;        // For each time. 0: none.
-    int wall_seconds = 60;  // For the search of the needed faults.
+    int futures = 8;  // The number of futures to run from each point in time. 0 disables them.
+    int wall_seconds = 60;  // The real-time limit for finding the faults that the failure needs.
     std::function<bool()> interrupted = {};
 };
 
-/// Returns the likelihood of the failure around each of these times, which must be ascending.
+/// Returns the likelihood of the failure before and after each time in `steps`. The times must be
+/// in ascending order.
 std::vector<Explanation::Step> likelihoods_around(const Plan& plan, const std::string& property,
                                                   const std::vector<sim::Instant>& steps,
                                                   const ExplainOptions& options);
 
-/// Explains why a property breaks in the run of a plan. `steps`: the times of the witness.
-/// Returns none if the property does not break: the run was made by another version.
+/// Explains why a guarantee is violated in the run of a plan. `steps` contains the times of the
+/// events that led to the violation. Returns std::nullopt if the guarantee is not violated, which
+/// means that another version of Assize made the original run.
 std::optional<Explanation> explain(const Plan& plan, const std::string& property,
                                    const std::vector<sim::Instant>& steps,
                                    const ExplainOptions& options);
 
-/// Returns the plan with other random numbers from a time on. `seed` selects the future.
+/// Returns a plan that uses different random numbers after the time `from`. `seed` selects these
+/// numbers.
 Plan with_future(const Plan& plan, sim::Instant from, std::uint64_t seed);
 
 }  // namespace assize::scenarios

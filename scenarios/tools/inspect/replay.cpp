@@ -47,7 +47,8 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
         saved.plan_path = (saved.folder / kPlanFile).string();
     }
     const std::string verdict = (saved.folder / kVerdictFile).string();
-    // The verdict belongs to plan.toml. A shrunk plan in the same folder has another trace.
+    // The saved verdict applies only to plan.toml. A shrunk plan in the same folder has another
+    // trace.
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
     if (auto real = refuse_real_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
@@ -68,7 +69,7 @@ sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
     return load_plan({.path = saved.plan_path});
 }
 
-/// Describes the difference between this run and the last one.
+/// Describes how the replay differs from the saved run.
 std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
                          const reports::EventLog& log) {
     std::string what = fmt::format(
@@ -110,7 +111,8 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
         .sees_nodes = !saved->summary || saved->summary->verdict.not_checked.empty(),
         .strict = options.strict,
         .amend = [&](RunResult& result) {
-            // The recording of a session does not show that a signal ended it.
+            // Mark the interruption here, because a recording does not show that a signal ended the
+            // session.
             if (saved->summary && !saved->summary->completed && !saved->summary->stopped_early)
                 result.verdict.unknowns.emplace_back("the session was interrupted");
         }};
@@ -129,7 +131,7 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     if (!is_served) find_needed_faults(*plan, summary);
     print_report(summary, again, common);
     print_plan_errors(saved->plan_path, again.result);
-    // A part of a run has another hash than the whole.
+    // A run that was stopped early has a different hash than the complete run.
     const bool is_partial =
         again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
     if (!is_same && is_partial) {

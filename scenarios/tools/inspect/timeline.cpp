@@ -80,8 +80,8 @@ std::string pages_as_text(const std::vector<reports::Timeline>& pages,
     return with_controls_escaped(text);
 }
 
-/// Writes the pages in the format of `path`. Pictures with several pages get one file each:
-/// x-1of3.svg. Appends the paths to `written`.
+/// Writes the pages in the format that the suffix of `path` selects. A picture with several pages
+/// gets one file for each page, such as x-1of3.svg. Appends the paths to `written`.
 sim::Result<void, std::string> write_pages(const std::string& path, const SavedRun& run,
                                            const std::vector<reports::Timeline>& pages,
                                            const reports::TextOptions& text,
@@ -171,7 +171,8 @@ std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
                 if (log.text(subject.kind) == kind) known.emplace(log.text(subject.name));
             }
         }
-        // The log of a long run may have no event about the records of a partition.
+        // The log of a long run is only an excerpt, and may omit all events about a partition's
+        // records.
         if (known.contains(slice.name) || (log.outline() && log.name_of(slice.name))) continue;
         if (known.empty()) {
             return fmt::format("no event of this run is about '{}', or any {}", slice.name, kind);
@@ -183,7 +184,7 @@ std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
     return std::nullopt;
 }
 
-// Removes the other properties from the verdict, so that this one leads if it is violated.
+// Removes all other guarantees from the verdict, so that the timeline explains the named guarantee.
 std::optional<std::string> keep_property(const std::string& name, checkers::Verdict& verdict) {
     if (name.empty()) return std::nullopt;
     if (!verdict.find(name)) {
@@ -230,7 +231,7 @@ ExitCode tell(const TimelineRequest& request, const SavedRun& run,
     return ExitCode::kHeld;
 }
 
-/// Returns the reason why a view that is one picture cannot be drawn with these options.
+/// Returns an error message if the options do not apply to a view that consists of one picture.
 std::optional<std::string> check_picture_view(const TimelineRequest& request) {
     for (const std::string option : {"--slice", "--property", "--from", "--to", "--all", "--rows",
                                      "--width", "--ascii", "--legend"}) {
@@ -261,7 +262,8 @@ ExitCode draw_story(const TimelineRequest& request, const CommonOptions& common)
         if (!done) return print_error(ExitCode::kCannotWrite, done.error());
     }
     if (common.json) {
-        // Scripts read the members of the message diagram, which was the default view.
+        // Keep the JSON members of the message diagram. It used to be the default view, and scripts
+        // still read these members.
         Json json = json_of(reports::make_timelines(run->log, run->summary.verdict), written);
         for (const reports::StoryStep& step : story.steps)
             json["steps"].push_back({{"at_ns", step.at_ns}, {"sentence", step.sentence}});
@@ -339,7 +341,8 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
           parse_time_option("--to", request.to, options.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
-    // Output omits the nanoseconds, so --to includes all events that are shown with its value.
+    // Printed times omit the nanoseconds. Round --to up, so that it includes every event that is
+    // printed with this time.
     if (options.to) options.to = *options.to + sim::Duration::nanoseconds(999);
     if (options.from && options.to && *options.to < *options.from) {
         return print_error(ExitCode::kUsage, "--to is before --from");

@@ -13,7 +13,7 @@ namespace assize::scenarios {
 /// The options of `assize timeline`.
 struct TimelineRequest {
     std::string run;
-    std::string view;  // Empty: the other options select it.
+    std::string view;  // If empty, the other options determine the view.
     std::vector<std::string> outputs;
     std::vector<std::string> slices;
     std::string property;
@@ -22,7 +22,8 @@ struct TimelineRequest {
     bool all = false;
     std::size_t rows = 60;
     reports::TextOptions text = {};
-    std::set<std::string> given;  // The names of the options on the command line: "--rows".
+    /// The names of the options that were given on the command line, such as "--rows".
+    std::set<std::string> given;
 };
 
 /// Draws a saved run as a story, a message diagram or a graph of causes.

@@ -26,26 +26,27 @@
 namespace assize::scenarios {
 namespace {
 
-/// The output of `assize why`. Requires: the parts outlive it.
+/// The data that `assize why` prints. Requires: the referenced objects outlive this object.
 struct WhyReport {
     const ExaminedRun& run;
-    const checkers::PropertyVerdict& property;  // The violated one.
+    const checkers::PropertyVerdict& property;  // The violated guarantee.
     const Explanation& explanation;
 };
 
 using Json = nlohmann::ordered_json;
 
-/// A fault with the range of times at which it causes the failure, in virtual time.
+/// A fault, and the range of virtual times in which it can start and still cause the failure.
 struct FaultRow {
     std::size_t fault;
     std::string what;
-    std::optional<sim::Instant> at = std::nullopt;  // None: it never began.
+    std::optional<sim::Instant> at = std::nullopt;  // Empty if the fault never started.
     bool is_needed = false;
-    std::optional<sim::Instant> earliest = std::nullopt;  // None: it begins at an event.
+    /// Empty if an event triggers the fault instead of a fixed time.
+    std::optional<sim::Instant> earliest = std::nullopt;
     std::optional<sim::Instant> latest = std::nullopt;
 };
 
-/// Adds the range in which a needed fault can begin.
+/// Marks the fault as needed for the failure, and sets the time range in which it can start.
 void add_need(FaultRow& row, const NeededFault& needed, const ExaminedRun& run,
               std::optional<sim::Instant> phase) {
     row.is_needed = true;
@@ -129,9 +130,10 @@ void add_futures(reports::Document& document, const WhyReport& report) {
     document.table({"Step", "Just before it", "Just after it"}, std::move(rows));
 }
 
-/// The events that changed something about the subject of the failure.
+/// The events that changed the subject of the failure, such as a lost record.
 struct Slice {
-    std::string about = {};  // As for `assize log --about`: "orders-0@418".
+    /// The subject in the syntax of `assize log --about`, such as "orders-0@418".
+    std::string about = {};
     std::vector<std::size_t> events = {};
 };
 
@@ -157,7 +159,7 @@ Json time_or_null(const std::optional<sim::Instant>& at) {
     return at ? Json(at->since_origin().nanoseconds()) : Json();
 }
 
-/// Requires: the explanation has no steps, or one for each step of the story.
+/// Requires: the explanation has either no steps, or one step for each step of the story.
 reports::Document why_document(const WhyReport& report, const reports::Story& story) {
     reports::Document document = reports::story_document(story);
     add_needs(document, report, story);
@@ -183,8 +185,9 @@ reports::Document why_document(const WhyReport& report, const reports::Story& st
     return document;
 }
 
-/// Returns a JSON object with a newline. Requires: the explanation has no steps, or one for each
-/// step of the property's witness.
+/// Returns the report as a JSON object, followed by a newline.
+/// Requires: the explanation has either no steps, or one step for each entry of
+/// `report.property.witness`.
 std::string why_json(const WhyReport& report) {
     Json witness = Json::array();
     for (std::size_t i = 0; i < report.property.witness.size(); ++i) {
@@ -223,7 +226,7 @@ std::string why_json(const WhyReport& report) {
     return reports::json_text(json, reports::JsonLayout::kDocument);
 }
 
-/// Returns the property that explains the run, if it is violated.
+/// Returns the main violated guarantee of the run, or null if the run has no such violation.
 const checkers::PropertyVerdict* violated_in(const ExaminedRun& run) {
     const checkers::PropertyVerdict* leading = run.summary.verdict.leading();
     return leading && leading->has_violation() ? leading : nullptr;
@@ -239,7 +242,8 @@ std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& wit
     return times;
 }
 
-/// Returns the story of the run. Gives the explanation one step for each step of that story.
+/// Returns the story of the run, which tells step by step how it failed. Also fills
+/// `explanation.steps` with one entry for each step of the story.
 reports::Story story_for(ExaminedRun& run, Explanation& explanation,
                          const ExplainOptions& options) {
     if (!run.summary.needed_faults) {
@@ -276,7 +280,8 @@ ExitCode run_why(const WhyOptions& command, const CommonOptions& common) {
         progress.show([] { return std::string("running variations of its plan"); });
         return InterruptGuard::is_interrupt_requested();
     };
-    // The JSON has the steps of the witness, and the document has the steps of the story.
+    // The JSON output uses the events in `property->witness` as its steps. The text report uses the
+    // steps of the story instead.
     const auto witness =
         common.json ? times_of(property->witness, run->log) : std::vector<sim::Instant>();
     const auto explanation = explain(run->plan, property->name, witness, options);

@@ -15,7 +15,7 @@ struct WhyOptions {
     int workers = number_of_cores();
 };
 
-/// Prints the faults that the failure of a run needs, and when the failure became certain.
+/// Prints which faults are needed for the failure of a run, and when the failure became certain.
 ExitCode run_why(const WhyOptions& command, const CommonOptions& common);
 
 }  // namespace assize::scenarios

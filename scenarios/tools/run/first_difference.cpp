@@ -66,7 +66,8 @@ sim::Result<std::optional<FirstDifference>, std::string> find_first_difference(
     if (!first) return unreadable(one, first.error());
     auto second = reports::TraceFrames::open(other.origin().file);
     if (!second) return unreadable(other, second.error());
-    // The ends of frames follow from their text, so they are the same up to the difference.
+    // Frame boundaries depend only on the content, so both traces have the same frames up to the
+    // first difference.
     const std::size_t both = std::min(first->frames().size(), second->frames().size());
     std::size_t before = 0;
     for (std::size_t i = 0; i <= both; ++i) {

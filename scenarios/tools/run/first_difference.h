@@ -11,18 +11,20 @@ namespace assize::scenarios {
 
 /// The first event in which two runs differ.
 struct FirstDifference {
-    std::size_t same;  // The number of events before it.
-    std::string one;   // Its time and text in each run; "no event" if that has ended.
+    std::size_t same;  // The number of events before the difference.
+    /// The time and text of the event in each run. The text is "no event" if the run has ended.
+    std::string one;
     std::string other;
 };
 
-/// Returns none if all events are the same. If a run is long, the two trace files are compared, a
-/// frame at a time. Fails: one of these files cannot be read.
+/// Returns the first difference, or std::nullopt if all events are equal. For long runs, compares
+/// the two trace files one frame at a time.
+/// Fails: a trace file cannot be read.
 sim::Result<std::optional<FirstDifference>, std::string> find_first_difference(
     const reports::EventLog& one, const reports::EventLog& other);
 
 /// Describes the first difference between two runs: the number and time of the event, and its text
-/// in both. Returns nothing if the runs are equal.
+/// in both runs. Returns std::nullopt if the runs are equal.
 std::optional<std::string> first_difference(const reports::EventLog& one,
                                             const reports::EventLog& other);
 

@@ -20,11 +20,12 @@ namespace assize::scenarios {
 
 namespace {
 
-/// In processor time of the run's thread, so that it does not seem stuck while it waits for
-/// clients.
+/// The interval of the timer. It counts the CPU time of the run's thread, so that a run does not
+/// appear stuck while it waits for real clients.
 constexpr long kLimitTickNs = 20'000'000;
 constexpr int kTicksOfStuckRun = 25;
-/// A step of a very large cluster takes seconds, and is followed by a verdict.
+/// This limit is generous, because one step of a very large cluster can take seconds, and the run
+/// should still get its verdict.
 constexpr int kTicksOfLongestStep = 500;
 
 std::atomic<LimitGuard*> active_limit_guard = nullptr;
@@ -58,7 +59,7 @@ LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,
       half_written_(std::move(half_written)) {
     check_memory();
     active_limit_guard = this;
-    // The handler stays installed: the last tick may arrive after the timer is gone.
+    // The handler is never uninstalled, because a last tick may arrive after the timer is deleted.
     struct sigaction action {};
     action.sa_handler = &on_tick;
     action.sa_flags = SA_RESTART | SA_ONSTACK;

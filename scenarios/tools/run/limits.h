@@ -18,17 +18,19 @@ std::int64_t default_memory_limit();
 
 /// The resources that a run may use.
 struct Limits {
-    std::int64_t memory_bytes = default_memory_limit();  // Resident, of the whole process.
+    /// The limit on the resident memory of the whole process.
+    std::int64_t memory_bytes = default_memory_limit();
     std::uint64_t events = std::numeric_limits<std::uint64_t>::max();
     sim::Duration wall = sim::Duration::max();
 };
 
-/// Watches the limits of a run. The run calls step() regularly, and stops itself.
+/// Enforces the limits of a run. The run calls step() regularly, and stops itself at a limit.
 ///
-/// Code under test that loops without waiting never returns to the run. So a timer ends the program
-/// if a limit is pending and there was no step for ten seconds of processor time; for half a
-/// second after Ctrl-C, or if the memory is half above its limit.
-/// Requires: only one exists at a time.
+/// Code under test that is stuck in a busy loop never lets the run call step(). A timer therefore
+/// ends the program if a limit has been reached and step() was not called for ten seconds of CPU
+/// time. The timer waits only half a second after Ctrl-C, or if the memory use is 50% above its
+/// limit.
+/// Requires: only one LimitGuard exists at a time.
 class LimitGuard {
 public:
     /// If the timer ends the program, it prints `reproduce` and removes `half_written`, as
@@ -39,23 +41,25 @@ public:
     LimitGuard(const LimitGuard&) = delete;
     LimitGuard& operator=(const LimitGuard&) = delete;
 
-    /// Notes that the run advances, and has that many events. Returns true if it is at a limit.
+    /// Records that the run is making progress and has produced `events` events. Returns true if
+    /// the run has reached a limit.
     bool step(std::uint64_t events);
-    /// Called after the last event: checking a long run takes time without steps.
+    /// Call this after the last event, because checking a long run takes time and does not call
+    /// step().
     void stop_timer();
     /// Returns the first limit that was reached, such as "--max-events 1000".
     std::optional<std::string> reached() const;
 
     /// Returns true if a run is in progress, and has reached a limit.
     static bool is_at_limit();
-    /// While paused, the time without a step does not count: the thread is doing other work that
-    /// ends by itself, such as a verdict in the middle of a session.
+    /// Pauses or resumes the detection of stuck runs. Pause it while the thread does other work
+    /// that is sure to finish, such as computing a verdict in the middle of a session.
     static void set_paused(bool is_paused);
 
 private:
     static void on_tick(int);
     void reach(const std::string& limit);
-    /// Returns the resident bytes.
+    /// Checks the memory limit, and returns the resident memory in bytes.
     std::int64_t check_memory();
     void check_wall();
     [[noreturn]] void end_program() const;

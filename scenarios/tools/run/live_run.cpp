@@ -29,10 +29,10 @@
 namespace assize::scenarios {
 namespace {
 
-/// Handles a crash of the program (a violated invariant, an invalid access) as a crash of the code
-/// under test while this object exists: prints `message` to standard error, removes the files and
-/// empty folders in `half_written`, and exits with ExitCode::kCrashed. Only one may exist at a
-/// time.
+/// While this object exists, a crash of the program, such as a failed assertion or an invalid
+/// memory access, is treated as a crash of the code under test. The guard then prints `message` to
+/// standard error, removes the files and empty folders in `half_written`, and exits with
+/// ExitCode::kCrashed. Only one CrashGuard may exist at a time.
 class CrashGuard {
 public:
     CrashGuard(const std::string& message, std::vector<std::string> half_written);
@@ -44,7 +44,8 @@ public:
 // Data for the signal handler, which must not allocate memory.
 std::array<char, 1024> message_text;
 std::vector<std::string> half_written_paths;
-std::array<std::byte, 64 * 1024> stack_of_handler;  // Used if a fiber's stack overflows.
+/// A separate stack for the handler, which is needed if a fiber's stack overflows.
+std::array<std::byte, 64 * 1024> stack_of_handler;
 
 constexpr std::array kCrashes{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
 
@@ -166,7 +167,8 @@ sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions&
 
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {
     constexpr std::int64_t kEventsMost = 300'000;
-    constexpr std::int64_t kBytesOfEvent = 500;  // In the log, and while its reports are made.
+    // The estimated memory for one event, both in the log and while the reports are generated.
+    constexpr std::int64_t kBytesOfEvent = 500;
     return static_cast<std::int64_t>(outline.events) >
            std::min(kEventsMost, limits.memory_bytes / kBytesOfEvent);
 }
@@ -243,7 +245,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     }
     if (options.amend) options.amend(live_run.result);
     checkers::settle(live_run.result.verdict);
-    outline->events = live_run.result.stats.events;  // The file ends before the teardown.
+    // Use the count from the run, because the trace file ends before the teardown.
+    outline->events = live_run.result.stats.events;
     if (is_long(*outline, options.limits)) origin->outline = outline;
     live_run.is_brief = !origin->outline && options.is_brief && options.is_brief(live_run.result);
     if (!live_run.is_brief) read_log(*origin, live_run);

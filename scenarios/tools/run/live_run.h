@@ -21,43 +21,53 @@ namespace assize::scenarios {
 /// A run with all data for its reports.
 struct LiveRun {
     RunResult result;
-    reports::EventLog log;     // Read from the trace file; of a long run only an excerpt.
-    bool is_brief = false;     // The log was not read, so the run gets no pictures and no page.
-    bool is_at_limit = false;  // The first note of the result names it.
+    /// The events, as read from the trace file. For a long run, this is only an excerpt.
+    reports::EventLog log;
+    /// True if the log was not read. The run then gets no pictures and no HTML page.
+    bool is_brief = false;
+    /// True if the run reached a limit. The first note of the result names the limit.
+    bool is_at_limit = false;
 };
 
 struct LiveOptions {
-    std::string reproduce;                        // The command that repeats this run.
-    std::string trace_file = {};                  // File for all facts. Empty: a temporary one.
-    std::string history_file = {};                // File for the history. Empty: no file.
-    std::size_t history_sends_max = 500'000;      // With more sends a note replaces that file.
+    std::string reproduce;          // The command that repeats this run.
+    std::string trace_file = {};    // The file for all events. If empty, a temporary file is used.
+    std::string history_file = {};  // The file for the history. If empty, no history is written.
+    /// If the run has more sends, the history is not written, and the result gets a note instead.
+    std::size_t history_sends_max = 500'000;
     ExternalClients* external_clients = nullptr;  // See RunOptions.
-    bool ends_itself =
-        false;  // `external_clients` reacts to Ctrl-C and limits, and reports progress.
+    /// True if `external_clients` handles Ctrl-C and limits, and reports progress itself.
+    bool ends_itself = false;
     Limits limits = {};
     checkers::CaveatPolicy caveats = {};
-    /// Called before the first event, in this order, for a report that follows the run.
+    /// These two callbacks are called in this order before the first event. They allow a live
+    /// report to follow the run.
     std::function<void(const sim::Trace&, reports::OutlineRecorder&)> on_trace = {};
     std::function<void(RunSoFar&)> on_begin = {};
-    std::string metrics_file = {};  // File for metrics over time. Empty: none are collected.
-    /// Called after the run. Returns true if it needs no log, unless it is long.
+    /// The file for metrics over time. If empty, no metrics are collected.
+    std::string metrics_file = {};
+    /// Called after the run. If it returns true, the log is not read, unless the run is long.
     std::function<bool(const RunResult&)> is_brief = {};
     bool sees_nodes = true;  // See RunOptions.
-    /// Runs the plan on real nodes. Empty: run() does it on the model.
+    /// Runs the plan on real Kafka nodes. If empty, run() runs the plan on the model.
     std::function<RunResult(const Plan&, const RunOptions&)> run_on_nodes = {};
     bool strict = false;  // See Verdict::is_strict.
-    /// Called after the run, before `is_brief`. The verdict is settled again afterwards.
+    /// Called after the run and before `is_brief` to modify the result. The verdict is then
+    /// recomputed.
     std::function<void(RunResult&)> amend = {};
 };
 
-/// Runs a plan for a user: Ctrl-C stops it, progress is shown, and after a crash of the code under
-/// test the program prints the seed and exits with ExitCode::kCrashed.
-/// A run that reaches a limit has a note that names it, and is undecided unless it broke a promise.
+/// Runs a plan interactively. Progress is shown, and Ctrl-C stops the run. If the code under test
+/// crashes, the program prints the seed and exits with ExitCode::kCrashed.
+///
+/// A run that reaches a limit gets a note that names the limit. Such a run is undecided, unless it
+/// violated a guarantee.
 LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptions& common);
 
 /// The option --metrics [FILE].
 struct MetricsOption {
-    std::optional<std::string> file = std::nullopt;  // Empty if the option has no value.
+    /// An empty string if the option was given without a value.
+    std::optional<std::string> file = std::nullopt;
 
     /// Returns the value for LiveOptions::metrics_file of the run in `folder`.
     std::string file_in(const std::filesystem::path& folder) const {

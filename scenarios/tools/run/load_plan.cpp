@@ -22,7 +22,7 @@
 namespace assize::scenarios {
 namespace {
 
-/// The endings of files that are never scenarios, with the command that reads them.
+/// The file extensions that never belong to scenarios, each with the command that reads such files.
 constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[] = {
     {".properties", "audit"},
     {".yaml", "audit"},
@@ -30,7 +30,8 @@ constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[]
     {".edn", "check"},
     {".jsonl", "check"}};
 
-/// Applies "phases.faults=20s" or "features.bad_disks=40%". Returns what was expected instead.
+/// Applies a setting such as "phases.faults=20s" or "features.bad_disks=40%". If the setting is
+/// invalid, returns a message that says what was expected.
 std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings& swarm) {
     constexpr std::string_view kFeature = "features.";
     const std::string_view key = setting.substr(0, setting.find('='));

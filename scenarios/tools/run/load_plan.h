@@ -16,18 +16,21 @@
 
 namespace assize::scenarios {
 
-/// Stands for the default swarm of `assize hunt` instead of a path: its seeds can be run alone.
+/// This word can be given instead of a path. It selects the default swarm of `assize hunt`, so that
+/// one seed of a hunt can be run separately.
 inline constexpr const char* kSwarmPath = "swarm";
 
 /// The plan selected by the command line.
 struct PlanChoice {
-    std::string path;  // Of a scenario or a plan; or kSwarmPath.
+    std::string path;  // The path of a scenario or a plan, or kSwarmPath.
     std::optional<std::uint64_t> seed = std::nullopt;
-    std::vector<std::string> settings = {};  // "key=value"; shown only by set_options().
+    /// Settings in the form "key=value". Print them only with set_options(), which hides passwords.
+    std::vector<std::string> settings = {};
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
-    checkers::CaveatPolicy caveats = {};  // Part of the command, but not of the plan.
-    bool strict = false;                  // Likewise.
+    /// This field is part of the command line, but not of the plan.
+    checkers::CaveatPolicy caveats = {};
+    bool strict = false;  // This field is not part of the plan either.
 };
 
 /// The reason why a plan could not be loaded, one error per line.
@@ -49,33 +52,40 @@ inline ExitCode print_error(const LoadError& error) {
     return print_error_lines(error.code, error.why);
 }
 
-/// Returns the content of a file. Fails: kBadInput.
+/// Returns the content of a file.
+/// Fails: the error is kBadInput if the file cannot be read.
 sim::Result<std::string, LoadError> read_text(const std::string& path);
 
-/// Returns the content of a file, or of the library's scenario of that name. Fails: kBadInput.
+/// Returns the content of a file, or of the library scenario with this name.
+/// Fails: the error is kBadInput if the scenario cannot be found or read.
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path);
 
-/// Reads the file of --broker-config; an empty one if there is no path. Fails: kBadInput.
+/// Reads the file that --broker-config names. Returns an empty BrokerFile if there is no path.
+/// Fails: the error is kBadInput if the file cannot be read or is invalid.
 sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path);
 
-/// Draws the plan of a seed of the default swarm. Fails: kUsage for a setting that it does not
-/// take.
+/// Generates the plan for one seed of the default swarm.
+/// Fails: the error is kUsage if the swarm does not accept a setting.
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 
-/// Plants the bug of `--bug`, if any. Fails: kBadInput if it needs the other mode of the cluster.
+/// Enables the planted bug that `--bug` names, if any.
+/// Fails: the error is kBadInput if the bug requires the other cluster mode (KRaft or ZooKeeper).
 sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug> bug);
 
-/// Reads the file and draws the random parts of a scenario. The seed and planted bug of a plan are
-/// kept unless others are given. `secrets`, unless it is null, gets the real passwords.
+/// Reads a scenario or a plan. For a scenario, chooses the values of its random parts. A plan keeps
+/// its own seed and planted bug, unless `choice` overrides them. If `secrets` is not null, it
+/// receives the real passwords.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets = nullptr);
-/// Does the same with the text of the file.
+/// Like load_plan() above, but takes the content of the file as `text`.
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text,
                                        Secrets* secrets = nullptr);
 
-/// Returns " --set key=value" for each setting, with the plan's stand-ins in place of passwords.
+/// Returns " --set key=value" for each setting. Passwords are replaced with the placeholders that
+/// the plan uses.
 std::string set_options(const PlanChoice& choice);
 
-/// Returns the command that creates this plan: "assize run scenarios/x.toml --seed 0x5eed41".
+/// Returns the command that creates this plan, such as "assize run scenarios/x.toml --seed
+/// 0x5eed41".
 std::string command_for(const PlanChoice& choice, std::uint64_t seed);
 
 /// The options that `run` and `serve` share.
@@ -90,16 +100,18 @@ struct PlanOptions {
     checkers::CaveatPolicy caveats = {};
 };
 
-/// Fails: with a message, if the seed or the planted bug is invalid.
+/// Parses the options. Fails: the seed or the name of the planted bug is invalid.
 sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options);
 
-/// Parses a decimal or, after 0x, hexadecimal seed. Returns nothing if it is not a 64-bit number.
+/// Parses a decimal seed, or a hexadecimal seed with the prefix 0x. Returns std::nullopt if the
+/// text is not a 64-bit number.
 std::optional<std::uint64_t> parse_seed(std::string_view text);
 
 /// Returns "42" for a small seed, and a text such as "0x5eed41" for a large one.
 std::string seed_text(std::uint64_t seed);
 
-/// Returns the planted bug of that name. Fails: with an error message that suggests another name.
+/// Returns the planted bug with this name.
+/// Fails: the name is unknown. The error message suggests a similar name.
 sim::Result<model::PlantedBug, std::string> parse_bug(const std::string& name);
 
 }  // namespace assize::scenarios

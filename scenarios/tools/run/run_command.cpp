@@ -32,7 +32,7 @@ LiveOptions live_options_of(const RunCommandOptions& options, const std::string&
     return live;
 }
 
-/// `kafka` is null for the model.
+/// Runs the plan on a real Kafka, or on the model if `kafka` is null.
 ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kafka,
                   const RunCommandOptions& options, const CommonOptions& common) {
     StepTimer phases(common.verbose);
@@ -40,14 +40,15 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
     if (kafka) reproduce += " --on " + for_shell(kafka->on);
     if (options.clients_only) reproduce += " --clients-only";
     const std::string name = run_name(plan.scenario, plan.seed) + (kafka ? "-kafka" : "");
-    // Real nodes keep their data in the folder while they run.
+    // Lock the folder, because real nodes store their data in it while they run.
     sim::Result<OwnedDescriptor, std::string> lock = OwnedDescriptor();
     if (kafka) lock = lock_folder(std::filesystem::path(options.out) / name);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     auto folder = RunFolder::create(options.out, name);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
     const std::string plan_text = to_toml(plan);
-    // If this run is killed, the link must not lead to the verdict of an earlier one.
+    // Update the `latest` link now. If this run is killed, the link must not point to an earlier
+    // verdict.
     const bool is_written = folder->write(kPlanFile, plan_text) && folder->become_latest();
     if (!is_written && !is_out_of_space(*folder->error()))
         return print_error(ExitCode::kCannotWrite, *folder->error());

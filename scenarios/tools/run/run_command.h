@@ -13,16 +13,19 @@
 
 namespace assize::scenarios {
 
-/// A real Kafka that can be given a plan. No node has started yet.
+/// A real Kafka installation that is ready to run a plan. No node has been started yet.
 struct RealRun {
-    std::string on;              // The value of --on that finds it again.
-    reports::RealTarget target;  // Without the times.
-    /// Takes the place of run(). The logs and settings of the nodes stay in the folder.
+    std::string on;  // The value of --on that selects this installation.
+    /// The description of the target for reports. Its times are not set yet.
+    reports::RealTarget target;
+    /// Called instead of the model's run(). The logs and settings of the nodes remain in the
+    /// folder.
     std::function<RunResult(const Plan&, const std::filesystem::path&, RunOptions)> run;
 };
 
-/// Finds the Kafka that `on` names, for the plan in the file `path`.
-/// Fails: as find_kafka(), or kBadInput with each part of the plan that real nodes cannot be given.
+/// Finds the Kafka installation that `on` names, and prepares it for the plan from the file `path`.
+/// Fails: find_kafka() fails, or the plan has parts that cannot run on real nodes. In the second
+/// case, the error is kBadInput and lists these parts.
 using PrepareRealRun = sim::Result<RealRun, LoadError>(const std::string& on, const Plan& plan,
                                                        const std::string& path,
                                                        const CommonOptions& common);
@@ -40,9 +43,9 @@ struct RunCommandOptions : PlanOptions {
 /// Runs a scenario or a plan, writes its run folder, and prints its report.
 ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& common);
 
-/// Compares two runs of the same plan. Returns kHeld if all events are equal. Otherwise prints the
-/// first different event and the command to repeat it to standard error, and returns
-/// kNonDeterminism. `reproduce`: the command for one run.
+/// Compares two runs of the same plan, and returns kHeld if all events are equal. Otherwise prints
+/// the first differing event and a command that reproduces the difference to standard error, and
+/// returns kNonDeterminism. `reproduce` is the command for a single run.
 ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& second,
                       const std::string& reproduce);
 

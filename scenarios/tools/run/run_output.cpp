@@ -102,7 +102,7 @@ sim::Result<void, std::string> write_report_files(RunFolder& folder, reports::Ru
 
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce) {
-    // Faults without effect come first: the verdict is about a run without them.
+    // List the faults that had no effect first, because the verdict describes a run without them.
     std::vector<std::string> notes = errors_in_words(path, result);
     std::ranges::copy(result.notes, std::back_inserter(notes));
     return {.scenario = plan.scenario,
@@ -142,7 +142,7 @@ void find_needed_faults(const Plan& plan, reports::RunSummary& summary) {
 }
 
 void print_plan_errors(const std::string& path, const RunResult& result) {
-    // The later errors of files usually follow from the first one.
+    // Print only the first file error, because later errors are usually its consequences.
     if (!result.file_errors.empty())
         print_error(ExitCode::kCannotWrite, result.file_errors.front());
     for (const std::string& error : errors_in_words(path, result)) {

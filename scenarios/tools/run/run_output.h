@@ -18,27 +18,28 @@
 
 namespace assize::scenarios {
 
-/// Returns the data of a run for reports, except its events and its folder.
+/// Returns the summary of a run that reports use. It does not include the events or the folder.
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce);
 
-/// Sets `needed_faults` of a run that did not simply pass, by running its plan again without each
-/// fault. It does nothing if that would take more than a second or two, or after Ctrl-C.
-/// Requires: `summary` is the result of `plan` on the model, with the clients of the plan.
+/// Finds out which faults caused the failure or impact of a run, and sets `needed_faults`. To do
+/// so, runs the plan again once for each fault, without that fault. Does nothing if the run simply
+/// passed, if this would take more than a second or two, or after Ctrl-C.
+/// Requires: `summary` is the result of running `plan` on the model with simulated clients.
 void find_needed_faults(const Plan& plan, reports::RunSummary& summary);
 
 /// Prints the reason why a run has no verdict to standard error. Returns the exit code.
 ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
                          const std::string& reproduce);
 
-/// Prints the errors of the plan (faults without effect), and a file that could not be written, to
-/// standard error.
+/// Prints errors to standard error: the faults of the plan that had no effect, and the first file
+/// that could not be written.
 void print_plan_errors(const std::string& path, const RunResult& result);
 
-/// Returns the errors of the plan with their positions in the file: "x.toml:35: fault 1 ...".
+/// Returns the errors of the plan with their file positions, such as "x.toml:35: fault 1 ...".
 std::vector<std::string> errors_in_words(const std::string& path, const RunResult& result);
 
-/// Prints the time of each step of the command with -v.
+/// With -v, prints how long each step of the command took.
 class StepTimer {
 public:
     explicit StepTimer(bool told) : told_(told) {}
@@ -54,13 +55,13 @@ private:
     std::int64_t begun_ = 0;
 };
 
-/// Writes the files of a run with a verdict, and lists them in `summary`. The verdict comes last:
-/// it completes the folder. If any file of the run could not be written, the folder gets no
-/// verdict, `summary` has a note instead of the folder, and `live_run` has the error.
+/// Writes the files of a run that has a verdict, and lists them in `summary`. The verdict is
+/// written last, because it marks the folder as complete. If any file could not be written, no
+/// verdict is written, `summary` gets a note instead of the folder, and `live_run` gets the error.
 void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& live_run,
                    const std::string& plan_text, StepTimer& phases);
 
-/// Prints the page of a run, or its verdict as JSON.
+/// Prints the report of a run, or its verdict as JSON.
 void print_report(const reports::RunSummary& summary, const LiveRun& live_run,
                   const CommonOptions& common);
 

@@ -14,23 +14,25 @@ namespace assize::scenarios {
 
 /// A run, read from its folder.
 struct SavedRun {
-    std::string folder;  // As given by the user.
+    std::string folder;  // The path as the user gave it.
     reports::RunSummary summary;
     reports::EventLog log;
     std::string plan;  // Content of plan.toml. Empty if the file is missing.
 };
 
-/// Reads verdict.json, trace.jsonl.zst and plan.toml of a run folder, such as out/latest. If the
-/// folder has an outline.json, the log has only the events of the reports and of `interest`.
-/// Fails: with a message that has the file, the error, and a solution.
+/// Reads verdict.json, trace.jsonl.zst and plan.toml from a run folder, such as out/latest. If the
+/// folder has an outline.json, the log contains only the events that the reports need and the
+/// events that `interest` selects.
+/// Fails: a file cannot be read. The message names the file and the error, and suggests a solution.
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
                                                   const reports::Interest& interest = {});
 
-/// Returns an error for the folder of a run on a real Kafka. Commands that run its plan again ask
-/// this, since the model would show another run.
+/// Returns an error if the folder contains a run on a real Kafka. Commands that repeat a plan call
+/// this function, because the model would produce a different run.
 std::optional<LoadError> refuse_real_run(const std::filesystem::path& folder);
 
-/// Reads only the events: of a run folder, or of a trace that was read before. Fails: the same.
+/// These functions read only the events, either from a run folder or from a trace that was read
+/// before. They fail in the same way as read_saved_run().
 sim::Result<reports::Excerpt, std::string> read_events_in(const std::filesystem::path& folder,
                                                           const checkers::Verdict& verdict,
                                                           const reports::Interest& interest = {});
@@ -41,7 +43,8 @@ sim::Result<reports::Excerpt, std::string> read_events(const reports::EventLog::
 /// Returns the path of a plan, given the plan itself or the folder of a run.
 std::string plan_path_of(const std::string& run_or_plan);
 
-/// Returns the folder of the run that `assize run --out OUT` has written; empty if there is none.
+/// Returns the folder of the latest run that `assize run --out OUT` wrote. Returns an empty path if
+/// there is no such run.
 std::filesystem::path latest_run_in(const std::filesystem::path& out);
 
 }  // namespace assize::scenarios

@@ -48,7 +48,7 @@ LibraryScenario read(const fs::path& path) {
     return scenario;
 }
 
-/// Returns the files of all subjects, by scenario name.
+/// Returns the paths of all scenario files in the library, by scenario name.
 std::map<std::string, fs::path> library_paths() {
     std::map<std::string, fs::path> paths;
     std::error_code error;

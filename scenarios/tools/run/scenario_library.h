@@ -8,30 +8,31 @@
 
 namespace assize::scenarios {
 
-/// The folder of the library with the plans of failures whose cause is not understood.
+/// The library folder that contains the plans of failures whose cause is not understood.
 inline constexpr const char* kOpenSubject = "open";
 
 /// A scenario of the library.
 struct LibraryScenario {
-    std::string name;  // "leader_crash"
+    std::string name;  // For example, "leader_crash".
     std::filesystem::path path;
-    std::string title;                         // Empty if the file has none.
-    std::vector<std::string> expect_violated;  // Properties that it should violate.
+    std::string title;  // Empty if the file has no title.
+    /// The guarantees that the scenario is expected to violate.
+    std::vector<std::string> expect_violated;
 };
 
-/// Returns the folder of the library: beside the installed program (../share/assize/scenarios), or
-/// in the source tree of the build. Empty if neither exists.
+/// Returns the folder of the scenario library. It is ../share/assize/scenarios relative to an
+/// installed program, or a folder in the source tree. Returns an empty path if neither exists.
 std::filesystem::path library_folder();
 
-/// True if the program was installed with its library, and so needs nothing of a build.
+/// Returns true if the program was installed with its library, and does not need a build tree.
 bool is_installed();
 
-/// Returns all scenarios, by name. Files with invalid TOML have no title.
+/// Returns all scenarios, sorted by name. A file with invalid TOML gets an empty title.
 std::vector<LibraryScenario> scenario_library();
 
-/// Returns the path that the argument SCENARIO of a command stands for. A word without a slash or a
-/// dot is the name of a scenario of the library, unless the working directory has such a file.
-/// Fails: with a message that suggests a similar name, if the library has no such scenario.
+/// Resolves the SCENARIO argument of a command to a path. A word without a slash or a dot names a
+/// library scenario, unless the working directory has a file with this name.
+/// Fails: the library has no such scenario. The error message suggests a similar name.
 sim::Result<std::string, std::string> find_scenario(const std::string& name_or_path);
 
 }  // namespace assize::scenarios

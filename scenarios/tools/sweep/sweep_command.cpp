@@ -38,15 +38,16 @@ namespace {
 
 /// The run of one combination of values.
 struct SweepRun {
-    std::vector<std::string> values;  // One for each of Sweep::keys, as the user wrote it.
-    std::string reproduce = {};       // The command that runs it alone.
-    std::optional<Outcome> outcome = std::nullopt;  // None until it has ended.
+    /// One value for each entry of Sweep::keys, as the user wrote it.
+    std::vector<std::string> values;
+    std::string reproduce = {};                     // The command that repeats only this run.
+    std::optional<Outcome> outcome = std::nullopt;  // Empty until the run has ended.
 };
 
 /// The runs of one scenario with all combinations of some settings.
 struct Sweep {
     std::string scenario = {};
-    std::vector<std::string> keys = {};  // As for --set.
+    std::vector<std::string> keys = {};  // The varied keys, in the syntax of --set.
     std::vector<SweepRun> runs = {};     // The value of the first key changes fastest.
 
     /// Returns "key=value" for each key.
@@ -72,11 +73,12 @@ std::vector<std::string> split_varied_values(std::string_view list) {
     return values;
 }
 
-/// Returns the reason why a sweep cannot also vary this key, if there is one.
+/// Returns the reason why this key cannot be added to the sweep, or std::nullopt if it can be
+/// added.
 std::optional<std::string> refusal_to_vary(const Sweep& sweep, const std::string& key,
                                            const std::vector<std::string>& values) {
     for (const std::string& value : values) {
-        // The table and the files name each run by its values.
+        // Reject passwords, because the table and the result files show the values of each run.
         Secrets unused;
         const std::string setting = key + "=" + value;
         if (format::without_passwords(setting, unused) != setting) return "a password cannot vary";
@@ -98,9 +100,11 @@ std::vector<std::string> Sweep::settings_of(const SweepRun& run) const {
     return settings;
 }
 
-/// Returns the combinations of options such as "cluster.brokers=3,5". A comma within brackets,
-/// braces or quotes belongs to a value. Does not check that a scenario accepts keys and values.
-/// Fails: with a message, for another form, a repeated key or value, a password, or too many runs.
+/// Returns a sweep with all combinations of options such as "cluster.brokers=3,5". A comma inside
+/// brackets, braces or quotes is part of a value. Does not check that the scenario accepts the keys
+/// and values.
+/// Fails: an option is malformed, a key or a value is repeated, a value is a password, or there are
+/// too many combinations.
 sim::Result<Sweep, std::string> sweep_of(const std::vector<std::string>& options) {
     Sweep sweep{.runs = {SweepRun{}}};
     for (const std::string& option : options) {
@@ -126,7 +130,7 @@ using checkers::LatencySummary;
 using checkers::RunImpact;
 using reports::Document;
 using reports::Tone;
-using SweptValue = std::optional<double>;  // None: the run had nothing to measure.
+using SweptValue = std::optional<double>;  // Empty if the run had nothing to measure.
 
 double swept_ms(sim::Duration time) {
     return static_cast<double>(time.nanoseconds()) / 1e6;
@@ -144,9 +148,10 @@ SweptValue longest_client_outage_ms(const RunImpact& run) {
 }
 
 struct SweptFigure {
-    std::string_view key;  // In sweep.json. It ends with "_ms" if the figure is a time.
+    /// The key in sweep.json. It ends with "_ms" if the measurement is a time.
+    std::string_view key;
     const char* heading;
-    const char* title;  // Of its plot.
+    const char* title;  // The title of the plot.
     SweptValue (*of)(const RunImpact& run);
 };
 
@@ -185,7 +190,8 @@ std::string swept_result(const SweepRun& run) {
     return run.outcome ? std::string(to_string(run.outcome->ending)) : "not run";
 }
 
-/// Returns the worst impact of a run that passed, such as "lost 76". Empty if it has none.
+/// Returns the worst impact of a run that passed, such as "lost 76". Returns an empty string if the
+/// run had no impact.
 std::string allowed_impact(const SweepRun& run) {
     if (!run.outcome || run.outcome->ending != Outcome::Ending::kHeld ||
         !checkers::has_impact_beyond_refusals(run.outcome->run_impact))
@@ -219,7 +225,8 @@ std::string swept_reason(const SweepRun& run) {
     return failures.empty() ? run.outcome->why : failures[0].property + ": " + failures[0].summary;
 }
 
-/// Returns "acks" for "producer.0.config.acks", unless another key also ends so.
+/// Shortens a key for a column heading, for example "producer.0.config.acks" to "acks". Returns the
+/// full key if another key has the same ending.
 std::string swept_heading(const Sweep& sweep, const std::string& key) {
     constexpr std::string_view kConfig = "config.";
     const std::size_t config = key.find(kConfig);
@@ -229,7 +236,7 @@ std::string swept_heading(const Sweep& sweep, const std::string& key) {
     return std::ranges::count_if(sweep.keys, ends_so) == 1 ? end : key;
 }
 
-/// Returns a document with only the result of the whole sweep.
+/// Returns a document that contains only the overall result of the sweep.
 Document swept_answer(const Sweep& sweep) {
     std::size_t failed = 0, lost = 0, affected = 0, open = 0, with_failed_sends = 0;
     for (const SweepRun& run : sweep.runs) {
@@ -258,7 +265,7 @@ Document swept_answer(const Sweep& sweep) {
     return {Tone::kGood, "PASSED", runs(sweep.runs.size(), "passed")};
 }
 
-/// Plots a figure against the first key, with a line for each combination of the other keys.
+/// Plots a measurement against the first key, with one line for each combination of the other keys.
 void add_swept_plot(Document& document, const Sweep& sweep, const SweptFigure& figure) {
     Document::Row headings{swept_heading(sweep, sweep.keys[0])};
     std::vector<Document::Row> rows;
@@ -280,8 +287,8 @@ void add_swept_plot(Document& document, const Sweep& sweep, const SweptFigure& f
     if (has_values) document.plot(figure.title, headings, rows, Document::Axis::kCategories);
 }
 
-/// Returns a table with a row for each run, the reasons for failures, and a plot of each figure
-/// against the first key.
+/// Returns the report. It has a table with one row for each run, the reasons for failures, and a
+/// plot of each measurement against the first key.
 Document sweep_document(const Sweep& sweep) {
     Document::Row headings;
     for (const std::string& key : sweep.keys) headings.emplace_back(swept_heading(sweep, key));
@@ -420,7 +427,8 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
 
     const InterruptGuard interrupt_guard;
     const auto folder = std::filesystem::path(options.out) / ("sweep-" + sweep->scenario);
-    // Replaces the files of an earlier sweep, and finds a wrong path before the long work.
+    // Write the files now, to replace the results of an earlier sweep and to detect an invalid path
+    // before the runs start.
     auto written = write_sweep(folder, *sweep);
     if (!written && !is_out_of_space(written.error()))
         return print_error(ExitCode::kCannotWrite, written.error());

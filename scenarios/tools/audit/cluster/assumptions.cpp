@@ -26,7 +26,8 @@ struct EarlierDefault {
     const char* key;
     const char* value;
 };
-/// Source: Kafka's notes on upgrading; KIP-106, KIP-186, KIP-537, KIP-679, KIP-735.
+/// Defaults that were different in earlier releases.
+/// Source: Kafka's upgrade notes; KIP-106, KIP-186, KIP-537, KIP-679, KIP-735.
 constexpr EarlierDefault kEarlierDefaults[] = {
     {{0, 11}, model::config::Scope::kBroker, "unclean.leader.election.enable", "true"},
     {{2, 0}, model::config::Scope::kBroker, "offsets.retention.minutes", "1440"},
@@ -42,7 +43,8 @@ struct LaterProtection {
     KafkaVersion since;
     const char* name;
 };
-/// Protections against a loss that the simulation has, whatever the release.
+/// Protections against data loss, with the release that introduced each. The simulation always has
+/// them, even if the user's release is older.
 constexpr LaterProtection kLaterProtections[] = {
     {{0, 11}, "truncation by leader epochs (KIP-101)"},
     {{2, 0}, "truncation after fast leader changes (KIP-279)"},
@@ -53,7 +55,8 @@ constexpr LaterProtection kLaterProtections[] = {
     {{3, 6}, "the verification of transactional writes (KIP-890)"},
 };
 
-/// The defaults of topics. Each has true if a smaller value is weaker.
+/// The broker settings that are defaults for topics. The flag is true if a smaller value is less
+/// safe.
 constexpr std::pair<const char*, bool> kDefaultsOfTopics[] = {
     {"default.replication.factor", true},       {"min.insync.replicas", true},
     {"offsets.topic.replication.factor", true}, {"transaction.state.log.replication.factor", true},
@@ -154,7 +157,7 @@ void assume_earlier_defaults(Deployment& deployment) {
             if (each.scope == kBroker) give(node.config);
         }
         for (Client& client : deployment.clients) {
-            // Idempotence has always changed the defaults of acks and retries.
+            // In every release, enabling idempotence also changes the defaults of acks and retries.
             const auto idempotence = client.config.find("enable.idempotence");
             if (client.config.contains("transactional.id") ||
                 (idempotence != client.config.end() && idempotence->second == "true")) {
@@ -198,7 +201,7 @@ using WhyDropped = std::pair<Note::Weight, std::string>;
 
 struct DroppedKeys {
     Note::Weight weight;
-    std::string_view patterns;  // Separated by blanks: see model::config::matches().
+    std::string_view patterns;  // Space-separated patterns for model::config::matches().
     const char* reason;
 };
 constexpr DroppedKeys kDroppedKeys[] = {
@@ -258,7 +261,8 @@ void assume_weakest_broker(Deployment& deployment) {
         return std::pair(value.empty() || value == "true", whole_number_in(value));
     };
     for (const auto& [key, is_smaller_weaker] : kDefaultsOfTopics) {
-        std::map<std::string, std::set<std::int32_t>> brokers;  // By value.
+        // Maps each value of the key to the brokers that use this value.
+        std::map<std::string, std::set<std::int32_t>> brokers;
         for (const Node* node : brokers_in(deployment)) {
             brokers[value_in(node->config, model::config::Scope::kBroker, key)].insert(node->id);
         }
@@ -274,7 +278,7 @@ void assume_weakest_broker(Deployment& deployment) {
             node.config[key] = weakest;
             if (weakest.empty()) node.config.erase(key);
         }
-        // It comes first, since a difference is probably a mistake.
+        // This note comes first, because a difference between brokers is probably a mistake.
         deployment.assumed.insert(
             deployment.assumed.begin(),
             {Note::Weight::kLoss,
@@ -346,7 +350,8 @@ std::vector<FileError> keep_simulated_keys(Deployment& deployment) {
         if (std::ranges::count(errors, error) == 0) errors.push_back(error);
     };
     for (Node& node : deployment.nodes) keep(node.config, kBroker, 0, "");
-    // Thousands of topics have few different settings, and the search does this for each change.
+    // Cache the results, because thousands of topics usually share a few configurations, and the
+    // search for fixes calls this function for every change.
     std::map<model::config::Settings, model::config::Settings> kept;
     for (Topic& topic : deployment.topics) {
         const auto [known, is_new] = kept.try_emplace(topic.config, topic.config);

@@ -10,32 +10,36 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns the deployment with a version, brokers, voters, a producer and a consumer, and with the
-/// defaults of its release in their settings. `assumed` is replaced by the notes on all this, and
-/// an assumed client has an index beyond `sources`. A second call changes only the notes.
+/// Fills in what the inputs do not specify: a version, brokers, voters, a producer, a consumer, and
+/// the defaults of the deployment's release. Replaces `assumed` with notes on these assumptions.
+/// The source index of an assumed client is beyond the end of `sources`. A second call changes only
+/// the notes.
 Deployment with_assumptions(Deployment deployment);
 
-/// Gives all brokers the weakest value of a topic default on which they disagree, and adds a note.
-/// Requires: the values are canonical, as keep_simulated_keys() makes them.
+/// If the brokers disagree on a topic default, gives all brokers the least safe value and adds a
+/// note.
+/// Requires: keep_simulated_keys() has converted the values to their canonical form.
 void assume_weakest_broker(Deployment& deployment);
 
 /// Returns the brokers or the controllers. A combined node is in both lists.
 std::vector<const Node*> brokers_in(const Deployment& deployment);
 std::vector<const Node*> controllers_in(const Deployment& deployment);
 
-/// Adds nodes with exactly that role and the settings of the first broker, until `count` have the
-/// role. New brokers take turns among the racks.
+/// Adds nodes until `count` nodes have the role. A new node has only this role, and copies the
+/// settings of the first broker. New brokers are assigned to the racks round-robin.
 void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int64_t count);
 
-/// Returns the value of a key, or its default in Kafka 4.4. Empty for null.
+/// Returns the value of a key. If the key is not set, returns its default in Kafka 4.4. Returns an
+/// empty string if the value is null.
 std::string value_in(const model::config::Settings& settings, model::config::Scope scope,
                      std::string_view key);
-/// Returns 0 if the text is no number.
+/// Parses an integer. Returns 0 if the text is not a number.
 std::int64_t whole_number_in(std::string_view text);
 
-/// Removes the keys that the simulation does not have, or that cannot change the answer, from all
-/// nodes, topics and clients, and makes the other values canonical. `ignored` is replaced by one
-/// note for each reason. Returns an error for each node, topic or client with an invalid value.
+/// Removes the keys that are not simulated, or that cannot change the audit's result, from all
+/// nodes, topics and clients. Converts the remaining values to their canonical form. Replaces
+/// `ignored` with one note for each reason for a removal. Returns an error for each node, topic or
+/// client that has an invalid value.
 std::vector<FileError> keep_simulated_keys(Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

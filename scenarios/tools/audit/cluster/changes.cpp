@@ -28,7 +28,8 @@ void change_nodes(Deployment& deployment, const std::string& key, const std::str
     const std::int64_t number = whole_number_in(value);
     if ((key == Change::kBrokers || key == Change::kVoters) &&
         deployment.has_only_combined_nodes()) {
-        // One number of a chart or a node pool counts both roles, so an edit adds combined nodes.
+        // A Helm chart or a node pool has a single node count for both roles. An edit of this count
+        // therefore adds combined nodes.
         grow_to(deployment, kBrokerAndController, number);
     } else if (key == Change::kBrokers) {
         grow_to(deployment, kBroker, number);
@@ -64,7 +65,7 @@ void change_topics(Deployment& deployment, const Change& change) {
     }
 }
 
-/// The bits of KnownRemedy::harms.
+/// Returns the bit that represents an impact in KnownRemedy::harms.
 namespace prevents {
 constexpr unsigned bit_of(Harm harm) {
     return 1U << static_cast<unsigned>(harm);
@@ -81,23 +82,26 @@ constexpr unsigned kOutages = kWriteOutage | kReadOutage;
 constexpr unsigned kAll = ~0U;
 }  // namespace prevents
 
-/// A setting that can prevent harm.
+/// A change of a setting that can prevent some impacts.
 struct KnownRemedy {
     enum class Of : std::uint8_t { kProducers, kConsumers, kTopics, kInternalTopics, kNodes };
-    enum class If : std::uint8_t { kOther, kLess, kMore };  // The present value.
+    /// How the current value must compare with the proposed value for the change to apply.
+    enum class If : std::uint8_t { kOther, kLess, kMore };
     unsigned harms;
     Of of;
     std::string_view key;
     If when;
     const char* proposed;
-    std::string_view needs = {};  // The keys of other rows, separated by blanks.
+    /// The space-separated keys of other changes that this change requires.
+    std::string_view needs = {};
 };
 
 using RemedyOf = KnownRemedy::Of;
 using RemedyIf = KnownRemedy::If;
-/// The cheapest first: settings of clients, of the cluster, more hardware, and last a sync of each
-/// write. Timeouts return to Kafka's defaults. Rows without harms are only needed by others.
-/// A sync ends no outage, but a change that ends one may need it in order to lose nothing.
+/// The known fixes, cheapest first: client settings, cluster settings, more hardware, and finally a
+/// sync after every write. Timeouts are reset to Kafka's defaults. An entry that prevents nothing
+/// exists only because other entries require it. A sync does not prevent outages, but a change that
+/// prevents an outage may need the sync to avoid data loss.
 constexpr KnownRemedy kKnownRemedies[] = {
     {prevents::kLoss | prevents::kSkips, RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
     {prevents::kDuplicates | prevents::kReordering, RemedyOf::kProducers, "enable.idempotence",
@@ -115,8 +119,8 @@ constexpr KnownRemedy kKnownRemedies[] = {
      RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
     {prevents::kAll, RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
     {prevents::kAll, RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
-    // With three replicas and a minimum ISR of one, the rows of the last replica would lose
-    // records.
+    // This change requires a higher min.insync.replicas. With a minimum ISR of one, the faults that
+    // hit the last in-sync replica would lose records.
     {prevents::kAll, RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "min.insync.replicas brokers"},
     {prevents::kNoRecovery | prevents::kDuplicates | prevents::kSkips | prevents::kOutages,
@@ -146,7 +150,8 @@ constexpr KnownRemedy kKnownRemedies[] = {
      RemedyIf::kMore, "1"},
 };
 
-/// Adds a change if the present value calls for it. An empty one means that no change applies.
+/// Adds the change to the candidate if the current value needs to change. An empty current value
+/// means that the change does not apply.
 void propose_change(Candidate& candidate, const KnownRemedy& remedy, Change change) {
     const std::int64_t present = whole_number_in(change.present);
     const std::int64_t proposed = whole_number_in(change.proposed);
@@ -169,9 +174,10 @@ std::string present_at_client(const Client& client, std::string_view key) {
         return of == "acks" && text == "-1" ? "all" : text;
     };
     if (key == "group.instance.id") return value(key).empty() ? "null" : "";
-    if (key == "auto.offset.reset" && value(key) == "none") return "";  // It fails, and skips none.
+    // With "none", the consumer fails instead of skipping records.
+    if (key == "auto.offset.reset" && value(key) == "none") return "";
     if (key.ends_with("timeout.ms") || key == "heartbeat.interval.ms") {
-        // With this protocol the broker decides both.
+        // With this protocol, the broker sets the session timeout and the heartbeat interval.
         if (value("group.protocol") == "consumer" && key != "request.timeout.ms") return "";
     }
     if (key == "enable.idempotence" && (value("acks") != "all" || value("retries") == "0")) {
@@ -196,7 +202,8 @@ std::string present_at_nodes(const Deployment& deployment, std::string_view key)
         std::set<std::optional<std::string>> of_voters;
         for (const Node* node : controllers) of_voters.insert(node->rack);
         const std::size_t racks = brokers_by_rack(deployment).size();
-        if (racks == 1) return "";  // No row has a lost rack then.
+        // With a single rack, the audit does not test the loss of a rack.
+        if (racks == 1) return "";
         const bool are_placed = controllers.size() >= 3 && controllers.front()->rack;
         return std::to_string(are_placed ? std::min(racks, of_voters.size()) : racks);
     }
@@ -251,7 +258,8 @@ void propose_remedy(Candidate& candidate, const KnownRemedy& remedy, const Deplo
     }
 }
 
-/// Adds a remedy, and if that changes anything, those that it needs, with their needs.
+/// Adds a fix to the candidate. If the fix changes anything, also adds the fixes that it requires,
+/// recursively.
 void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
                         const Deployment& deployment, const std::vector<TopicTraits>& topics,
                         std::set<std::ptrdiff_t>& proposed) {
@@ -261,7 +269,8 @@ void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
     if (candidate.size() == before) return;
     for (const std::string_view key : model::config::Words(remedy.needs)) {
         for (const KnownRemedy& needed : kKnownRemedies) {
-            // Internal topics can inherit a minimum ISR, and then need replicas, but nothing else.
+            // Internal topics can inherit min.insync.replicas from the brokers, so they may need
+            // more replicas. They need none of the other required changes.
             const bool is_needless =
                 needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
             if (needed.key != key || is_needless) continue;
@@ -290,7 +299,8 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
     Deployment whole = with_assumptions(deployment);
     keep_simulated_keys(whole);
     assume_weakest_broker(whole);
-    // Topics of groups that were not simulated may be harmed too, so they are not left out.
+    // Exclude only the topics that were simulated and not affected. Topics that were not simulated
+    // may be affected too.
     std::set<std::string> unharmed;
     const bool names_a_topic = std::ranges::any_of(
         groups, [&](std::size_t group) { return !cluster.groups[group].is_internal; });

@@ -10,16 +10,19 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns the deployment after its files have been edited. Of two changes of one setting the later
-/// counts. A change for a client, a node or a topic that was only assumed applies to that.
+/// Returns the deployment as it would be after its files have been edited. If two changes have the
+/// same setting, the later change wins. Changes also apply to clients, nodes and topics that the
+/// audit only assumed.
 Deployment with_changes(Deployment deployment, std::span<const Change> changes);
 
-/// One remedy: a change, followed by those that it needs, as three replicas need three brokers.
+/// A possible fix: one change, followed by the changes that it requires. For example, three
+/// replicas require three brokers.
 using Candidate = std::vector<Change>;
 
-/// Returns the remedies that can prevent a harm and that the deployment does not have yet, the
-/// cheapest first. A harm may need several: any of them can be applied together, in this order.
-/// `groups` are the harmed ones, as indexes in `cluster.groups`; none means all.
+/// Returns the fixes that can prevent an impact and that the deployment does not have yet, cheapest
+/// first. An impact may need several fixes. Any subset of them can be applied together, in the
+/// returned order. `groups` lists the affected topic groups as indexes in `cluster.groups`. An
+/// empty list means all groups.
 /// Requires: `cluster` is small_cluster_of(`deployment`).
 std::vector<Candidate> candidate_changes(const Deployment& deployment, const SmallCluster& cluster,
                                          Harm harm, std::span<const std::size_t> groups);

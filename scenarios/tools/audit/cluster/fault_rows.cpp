@@ -16,13 +16,18 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// The lengths of faults. Each outlasts the timeout of the user after which Kafka reacts to it.
+/// The durations of faults. They are derived from the user's timeouts, so that a fault lasts long
+/// enough for Kafka to react to it.
 struct FaultLengths {
-    sim::Duration session = sim::Duration::zero();  // After which a silent broker counts as dead.
-    sim::Duration down = sim::Duration::zero();     // An outage that lasts as long is a harm.
-    sim::Duration lagging = sim::Duration::zero();  // After which a follower has left the ISR.
-    sim::Duration member = sim::Duration::zero();   // After which a silent member counts as dead.
-    sim::Duration commit = sim::Duration::zero();   // Between two automatic commits.
+    /// The time after which a silent broker is considered dead.
+    sim::Duration session = sim::Duration::zero();
+    /// A downtime that is long enough for an outage to count as an impact.
+    sim::Duration down = sim::Duration::zero();
+    /// The time after which a lagging follower has left the ISR.
+    sim::Duration lagging = sim::Duration::zero();
+    /// The time after which a silent group member is considered dead.
+    sim::Duration member = sim::Duration::zero();
+    sim::Duration commit = sim::Duration::zero();  // The interval between automatic offset commits.
 
     explicit FaultLengths(const Scenario& scenario);
 };
@@ -36,10 +41,11 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
     };
     const ClusterScenario& cluster = scenario.cluster;
     session = cluster.has_zookeeper()
-                  ? time(cluster, kBroker, "zookeeper.session.timeout.ms") + 2_s  // And a tick.
+                  ? time(cluster, kBroker, "zookeeper.session.timeout.ms") + 2_s  // Adds a tick.
                   : time(cluster, kBroker, "broker.session.timeout.ms");
     down = std::max(kLongestFailover + 15_s, session + 10_s);
-    // The controller removes a follower that it cannot hear, and a leader one that does not fetch.
+    // A follower leaves the ISR when its session with the controller expires, or when the leader
+    // notices that the follower no longer fetches.
     lagging = std::min(session, time(cluster, kBroker, "replica.lag.time.max.ms") * 3 / 2) + 3_s;
     for (const auto& each : scenario.consumers) {
         member = std::max(member, time(each, kConsumer, "session.timeout.ms"));
@@ -47,8 +53,8 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
     }
 }
 
-/// The faults of one run. The seed's remainders choose among few alternatives, so that consecutive
-/// seeds try each of them; times are drawn.
+/// Builds the faults of one run. A choice among a few alternatives uses the seed modulo their
+/// number, so that consecutive seeds try every alternative. Times are random.
 class RowFaults {
 public:
     /// kReplacement is a crash after which the container is created again.
@@ -61,11 +67,12 @@ public:
           seed_(seed),
           turn_(seed),
           random_(sim::Random(seed).split("audit")) {
-        // Groups commit before the first fault, as they have in a cluster that is in use.
+        // Let the consumer groups commit before the first fault, as in a production cluster.
         now_ = lengths_.commit + seconds(1, 5);
         const sim::Duration little = seconds(1, 4);
         const sim::Duration more = lengths_.session + seconds(2, 6);
-        // Long runs cost the most. Five in a row are one for each kind of victim.
+        // Long runs are the most expensive, so only a quarter of the seeds get a long fault. Five
+        // consecutive seeds share a duration and cover the five kinds of victim.
         const std::uint64_t length = seed / 5 % 4;
         away_ = length == 0 ? lengths_.down : length == 1 ? little : more;
     }
@@ -81,8 +88,9 @@ public:
         const Victim victim = any_victim();
         restart_members_of(victim);
         add(fault::DiskFull{victim.target}, away_);
-        scenario_.faults.back().optional = true;  // Not every node writes.
-        // A broker exits when its disk is full, and only the healing starts it again.
+        // The fault is optional, because some nodes never write to their disk.
+        scenario_.faults.back().optional = true;
+        // A broker exits when its disk is full, and it is not restarted until the healing phase.
         end_ = now_ + away_;
     }
     void pause() { add(fault::Pause{any_victim().target}, away_); }
@@ -117,7 +125,7 @@ private:
     struct Victim {
         Target target;
         bool has_volume;
-        std::string partition = {};  // That it leads.
+        std::string partition = {};  // The partition that the victim leads.
         bool has_slow_followers = false;
     };
 
@@ -142,7 +150,8 @@ private:
     bool erases_disk(const Victim& victim, Death death) const;
     void kill(const Victim& victim, Death death);
     void shut_down(const std::string& name, sim::Duration away);
-    /// Adds a fault that begins now. The run goes on until the cluster has reacted to it.
+    /// Adds a fault that starts now, and extends the run until the cluster has reacted to the
+    /// fault.
     void add(FaultAction action, std::optional<sim::Duration> lasts) {
         scenario_.faults.push_back(
             {.action = std::move(action), .begins = AtTime{now_}, .lasts = lasts});
@@ -155,14 +164,15 @@ private:
     Scenario scenario_;
     const FaultLengths lengths_;
     const std::uint64_t seed_;
-    std::uint64_t turn_;  // The part of the seed that has not chosen anything yet.
+    std::uint64_t turn_;  // The part of the seed that has not been used for a choice yet.
     sim::Random random_;
-    sim::Duration now_ = sim::Duration::zero();   // Since the start of the faults phase.
-    sim::Duration end_ = sim::Duration::zero();   // Of that phase.
-    sim::Duration away_ = sim::Duration::zero();  // Of a victim: less or more than its session.
+    sim::Duration now_ = sim::Duration::zero();  // The time since the start of the faults phase.
+    sim::Duration end_ = sim::Duration::zero();  // The end of the faults phase.
+    /// How long a victim is unavailable. This can be shorter or longer than its session timeout.
+    sim::Duration away_ = sim::Duration::zero();
 };
 
-/// Returns the simulated topics of the user with at least so many replicas.
+/// Returns the simulated user topics that have at least `replicas` replicas.
 std::vector<TopicPlan> topics_with_replicas(const Scenario& scenario, std::int16_t replicas) {
     std::vector<TopicPlan> topics = scenario.topics;
     std::erase_if(topics,
@@ -212,8 +222,8 @@ RowFaults::Victim RowFaults::any_victim() {
     return victim;
 }
 
-/// Lets the followers fall a second behind, as under load. Those of the idle simulated cluster
-/// would have each record in less than a millisecond.
+/// Makes the followers fall one second behind, as they would under load. Otherwise they would
+/// replicate each record within a millisecond, because the simulated cluster is almost idle.
 void RowFaults::slow_down_followers(const Victim& leader) {
     using namespace sim::literals;
     add(fault::Message{.api = "Fetch",
@@ -225,8 +235,9 @@ void RowFaults::slow_down_followers(const Victim& leader) {
     now_ = now_ + 1_s;
 }
 
-/// Lets the members of groups leave before their coordinator fails, and start after it. A member
-/// that has its partitions reads on without a coordinator, and never needs its committed offsets.
+/// Stops the group members before their coordinator fails, and restarts them after the failure.
+/// Without the restart, a member would keep reading its assigned partitions without a coordinator,
+/// and would never need its committed offsets.
 void RowFaults::restart_members_of(const Victim& coordinator) {
     using namespace sim::literals;
     if (coordinator.target != "coordinator(group-1)") return;
@@ -261,8 +272,8 @@ void RowFaults::shut_down(const std::string& name, sim::Duration away) {
 
 void RowFaults::isolation() {
     const Victim victim = any_victim();
-    // A leader that its clients still reach goes on to accept their records. These are the seeds
-    // whose victim is away for a little more than its session.
+    // An isolated leader keeps accepting records if its clients can still reach it. This case uses
+    // the seeds in which the victim is unavailable for slightly longer than its session timeout.
     const bool has_clients = next_of(4) >= 2 && format::names_of_nodes(scenario_).size() > 1;
     fault::Cut cut{.from = {victim.target}, .to = {"nodes"}};
     if (!has_clients) cut.to.emplace_back("clients");
@@ -276,8 +287,8 @@ void RowFaults::rolling_restart() {
                 nodes.end());
     for (const std::string& name : nodes) {
         shut_down(name, 3_s);
-        // The next node waits until this one is in sync. A broker first waits for the end of its
-        // old session, unless it has closed that in ZooKeeper.
+        // Wait until the restarted node is in sync before the next node restarts. A broker must
+        // first wait for its old session to expire, unless it closed the session in ZooKeeper.
         const bool has_closed = scenario_.cluster.has_zookeeper() && named(name).has_volume;
         const bool waits = name.starts_with("broker") && !has_closed;
         now_ = now_ + seconds(3, 4) + (waits ? lengths_.session + 3_s : 0_s);
@@ -325,7 +336,8 @@ void RowFaults::last_replica() {
     const std::vector<TopicPlan> topics = topics_with_replicas(scenario_, 3);
     const TopicPlan& topic = topics[next_of(topics.size())];
     const std::vector<std::int32_t>& replicas = topic.assignment[0];
-    // An orderly shutdown leaves the ISR even if it ends the quorum of combined nodes.
+    // Use a controlled shutdown, because it removes the broker from the ISR even if the shutdown
+    // leaves the combined nodes without a quorum.
     const sim::Duration loss = now_ + 4_s * (std::ssize(replicas) - 1) + seconds(0, 2);
     for (std::size_t i = 1; i < replicas.size(); ++i) {
         shut_down(fmt::format("broker-{}", replicas[i]), loss + 1_s - now_);
@@ -336,7 +348,8 @@ void RowFaults::last_replica() {
     const Victim leader = named(fmt::format("broker-{}", replicas[0]));
     kill(leader, kDeath);
     if (scenario_.cluster.has_zookeeper() || !erases_disk(leader, kDeath)) return;
-    // KRaft may elect an empty replica only after five minutes. The run would end before the loss.
+    // KRaft may wait five minutes before it elects an empty replica. Request the election
+    // explicitly, because otherwise the run would end before the records are lost.
     now_ = now_ + away_ + lengths_.session + 4_s;
     std::vector<TopicPlan> all = scenario_.topics;
     all.push_back(topic_of_offsets(scenario_));
@@ -375,7 +388,8 @@ void RowFaults::consumer_crash() {
             .begins = AtEvent{.when = {.event = "record_processed", .by = name}, .since = now_},
             .lasts = away_};
         if (is_slow) {
-            // An automatic commit can then overtake the processing of a record.
+            // With slow processing, an automatic commit can include a record that is not processed
+            // yet.
             add(fault::SlowProcessing{name, lengths_.commit + 3_s}, lengths_.commit + 2_s);
             crash.begins = AtTime{now_ + lengths_.commit + 2_s};
         }

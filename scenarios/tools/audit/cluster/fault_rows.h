@@ -10,14 +10,16 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns the rows of the table without runs: `fault`, `subject`, `description`, `frequency`
-/// and `not_applicable`. Every cluster has the same faults in the same order, by their frequency.
+/// Returns the rows of the audit's table before any run. Only `fault`, `subject`, `description`,
+/// `frequency` and `not_applicable` are set. Every cluster gets the same faults, sorted by their
+/// frequency.
 std::vector<Row> rows_of(const SmallCluster& cluster);
 
-/// Returns one run of a row. The seed chooses the victim by its role, and the time, so that it
-/// gives the same fault in a cluster with other settings. Consecutive seeds take turns among the
-/// victims. If the fault is not applicable, the plan has no faults.
-/// Requires: `fault` is that of a row.
+/// Returns the plan for one run of a fault. The seed determines the role of the victim and the time
+/// of the fault, so a seed gives the same fault even after the settings have changed. Consecutive
+/// seeds cycle through the victims. If the fault does not apply to the cluster, the plan has no
+/// faults.
+/// Requires: `fault` is the name of a row that rows_of() returns.
 Plan plan_of(const SmallCluster& cluster, std::string_view fault, std::uint64_t seed);
 
 }  // namespace assize::scenarios::audit

@@ -19,14 +19,16 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-// These bounds keep the cost of a run within a few times that of three brokers with one topic.
-constexpr std::size_t kSimulatedGroupsMost = 6;  // The kinds of kind_of_weakness().
+// With these limits, a run costs at most a few times as much as a run with three brokers and one
+// topic.
+constexpr std::size_t kSimulatedGroupsMost = 6;  // One group for each value of kind_of_weakness().
 constexpr std::size_t kGroupsByCleanupMost = 4;
 constexpr std::size_t kSimulatedRacksMost = 4;
 constexpr std::size_t kSimulatedVotersMost = 5;
-constexpr std::size_t kSimulatedClientsMost = 3;  // Producers, and consumers.
+/// This limit applies separately to producers and to consumers.
+constexpr std::size_t kSimulatedClientsMost = 3;
 
-/// By ErasedBy.
+/// Describes when a node loses its files. The index is an ErasedBy value.
 constexpr const char* kWhenDiskIsErased[] = {
     ("when its container is removed, as by docker compose down. That happens in rolling-restart "
      "and restart-all, but not in a crash"),
@@ -44,7 +46,7 @@ int kind_of_weakness(const AlikeTopics& group) {
     return topic.min_isr() == 1 ? 5 : 6;
 }
 
-/// Returns a key that is smaller for a weaker client.
+/// Returns a sort key that is smaller for a client with less safe settings.
 auto weakness_of_client(const Client* client) {
     const auto value = [&](const char* key) {
         return value_in(client->config, client->scope, key);
@@ -56,8 +58,9 @@ auto weakness_of_client(const Client* client) {
         value("auto.offset.reset") != "latest", value("enable.auto.commit") != "true");
 }
 
-/// Keeps the first item of each kind, and then the first others, up to `most`. Returns the rest.
-/// Both keep their order.
+/// Reduces `items` to at most `most` items, and returns the removed items. Keeps the first item of
+/// each kind, and fills the remaining places with the earliest other items. Both lists preserve the
+/// original order.
 template <class Item, class KindOf>
 std::vector<Item> keep_each_kind(std::vector<Item>& items, std::size_t most, KindOf kind_of) {
     std::set<decltype(kind_of(items.front()))> kinds;
@@ -74,8 +77,8 @@ std::vector<Item> keep_each_kind(std::vector<Item>& items, std::size_t most, Kin
     return rest;
 }
 
-/// Writes the scenario file of a small cluster. Reading it back checks it, and ensures that the
-/// emitted file is what the audit ran.
+/// Writes the scenario file of a small cluster. The audit then parses this file. Parsing validates
+/// the file, and ensures that the audit runs exactly the scenario that it emits.
 class SmallClusterWriter {
 public:
     explicit SmallClusterWriter(const Deployment& deployment)
@@ -135,8 +138,9 @@ private:
     const Deployment& deployment_;
     const std::vector<TopicTraits> topics_;
     std::vector<AlikeTopics> groups_;
-    std::vector<std::vector<const Node*>> racks_;  // Later only with the simulated brokers.
-    const model::config::Settings& defaults_;      // Of the first broker.
+    /// The brokers of each rack. Brokers that are not simulated are removed later.
+    std::vector<std::vector<const Node*>> racks_;
+    const model::config::Settings& defaults_;  // The settings of the first broker.
     SmallCluster cluster_;
 };
 
@@ -235,7 +239,8 @@ void SmallClusterWriter::write_cluster() {
     std::size_t voters = std::min(given, kSimulatedVotersMost);
     line(fmt::format("\n[cluster]\nbrokers = {}", brokers.size()));
     if (has_zookeeper) {
-        voters -= 1 - voters % 2;  // One server less survives as many failures.
+        // Round down to an odd number, which tolerates the same number of failures.
+        voters -= 1 - voters % 2;
         line(fmt::format("zookeepers = {}", voters));
         controllers.clear();
     } else if (std::ranges::all_of(controllers, &Node::is_combined) &&
@@ -258,7 +263,7 @@ void SmallClusterWriter::write_cluster() {
     if (*deployment_.version < KafkaVersion{4, 0}) {
         line("defaults = \"3.9\"");
     } else if (!deployment_.has_eligible_leaders()) {
-        // Source: TransactionVersion; its levels above 0 need the metadata version 4.0.
+        // Source: TransactionVersion. Its levels above 0 require metadata version 4.0.
         const bool is_before_4 = deployment_.feature_version() < KafkaVersion{4, 0};
         line(fmt::format("features = {{ \"eligible.leader.replicas.version\" = 0{} }}",
                          is_before_4 ? ", \"transaction.version\" = 0" : ""));
@@ -285,7 +290,8 @@ void SmallClusterWriter::write_common_settings() {
     model::config::Settings common = defaults_;
     for (const TopicTraits& topic : topics_) {
         if (!topic.is_internal()) continue;
-        // A scenario cannot create an internal topic, so the brokers get its settings.
+        // A scenario cannot create an internal topic, so the topic's settings become broker
+        // settings.
         common[std::string(broker_key_for(topic.name, Change::kReplicationFactor))] =
             std::to_string(topic.replicas());
         const bool has_offsets = topic.name == model::metadata::kOffsetsTopic;
@@ -327,7 +333,7 @@ void SmallClusterWriter::write_topic(const AlikeTopics& group) {
     std::string name = topic.listed ? topic.name : "new-topic";
     while (!topic.listed && std::ranges::count(topics_, name, &TopicTraits::name) > 0) name += "-1";
     add_group(group, name);
-    // All topics have the same leader, so that one fault tries them all.
+    // Give all topics the same leader, so that one fault tests all of them.
     std::vector<std::int64_t> replicas;
     std::int64_t first = 1;
     for (std::size_t rack = 0; rack < topic.spread.size(); ++rack) {
@@ -435,7 +441,8 @@ void SmallClusterWriter::write_client(Client client, const std::string& topic,
     line("topics", format::Value::of(format::Array{format::Value::of(topic)}));
     line(fmt::format("commit = \"{}\"\nprocessing = \"20ms\"", is_automatic ? "auto" : "after"));
     if (take(Client::kAutoOffsetStore) == "true" && is_automatic) line("concurrent = true");
-    client.config.emplace("auto.offset.reset", "latest");  // A scenario's default is not Kafka's.
+    // Set Kafka's default explicitly, because scenario files have a different default.
+    client.config.emplace("auto.offset.reset", "latest");
     config_line(client.config);
 }
 
@@ -450,7 +457,8 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
     SmallCluster cluster = SmallClusterWriter(whole).write();
     auto scenario = read_scenario(cluster.file, "audit.toml");
     if (!scenario) {
-        // These are conflicts between keys. Their lines are those of a file that no user has seen.
+        // These errors are conflicts between keys. Drop their line numbers, because they refer to
+        // the generated scenario file, which the user has not seen.
         std::vector<std::string> paths;
         for (const Source& source : whole.sources) paths.push_back(source.path);
         std::vector<FileError> errors;

@@ -11,24 +11,30 @@
 
 namespace assize::scenarios::audit {
 
-/// The cluster that is simulated in the place of a deployment: few brokers in the same racks, a
-/// topic for each group of topics, and clients with the user's settings.
+/// The reduced cluster that the audit simulates instead of the user's deployment. It has a few
+/// brokers in the same racks, one topic for each group of similar topics, and clients with the
+/// user's settings.
 struct SmallCluster {
-    /// Without faults. Each topic has one producer for each producer of the deployment, and one
-    /// consumer group for each of its consumers.
+    /// The scenario, which has no faults yet. Each topic has one producer for each producer of the
+    /// deployment, and one consumer group for each consumer of the deployment.
     Scenario scenario;
-    std::string file;  // `scenario` as a scenario file, with comments.
-    /// `simulated` is the name of a topic of `scenario`, or of an internal topic.
+    std::string file;  // The text of `scenario` as a commented scenario file.
+    /// The groups of similar topics. TopicGroup::simulated names a topic of `scenario` or an
+    /// internal topic.
     std::vector<TopicGroup> groups = {};
-    std::vector<std::string> without_volume = {};   // Nodes of `scenario`: "broker-1".
-    std::vector<std::string> topics_left_out = {};  // In no group, the weakest first.
-    /// Further to those of the deployment, the weightiest first.
+    /// The simulated nodes that have no persistent volume, such as "broker-1".
+    std::vector<std::string> without_volume = {};
+    /// The topics that belong to no simulated group, least safe first.
+    std::vector<std::string> topics_left_out = {};
+    /// Notes in addition to the deployment's own notes, most important first.
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
-    ErasedBy erased_by = ErasedBy::kNewContainer;  // For the nodes of `without_volume`.
+    /// When the nodes in `without_volume` lose their files.
+    ErasedBy erased_by = ErasedBy::kNewContainer;
 };
 
-/// Fails: if Kafka would reject a value, or a combination of values.
+/// Builds the small cluster that represents a deployment.
+/// Fails: Kafka would reject a value or a combination of values.
 sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

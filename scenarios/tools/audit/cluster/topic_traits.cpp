@@ -26,12 +26,12 @@ constexpr std::pair<const char*, const char*> kTopicKeysThatMatter[] = {
     {"flush.ms", "log.flush.interval.ms"},
 };
 
-/// The brokers of a deployment, as the placement of replicas needs them.
+/// The racks and brokers of a deployment, used for placing replicas.
 struct RackMap {
     std::vector<std::vector<const Node*>> racks;
-    std::map<std::int32_t, std::size_t> rack_of = {};  // By broker.
+    std::map<std::int32_t, std::size_t> rack_of = {};  // Maps a broker id to its index in `racks`.
 
-    /// Returns the spread that Kafka chooses: the racks take turns.
+    /// Returns the number of replicas in each rack if they are assigned round-robin, as Kafka does.
     std::vector<std::int64_t> even_spread(std::int64_t replicas) const {
         std::vector<std::int64_t> spread(racks.size());
         replicas = std::min(replicas, std::ssize(rack_of));
@@ -84,12 +84,12 @@ TopicTraits traits_of_topic(std::string_view name, const Topic* listed,
     return traits;
 }
 
-/// Returns a key that is equal for topics that are alike, and smaller for weaker ones.
+/// Returns a sort key that is equal for similar topics, and smaller for less safe topics.
 auto weakness_of(const TopicTraits& topic, bool with_cleanup) {
     const std::int64_t replicas = topic.replicas();
     const bool is_clean =
         replicas == 1 || topic.config.at("unclean.leader.election.enable") != "true";
-    // The brokers that can fail without a loss, and without an outage.
+    // The number of brokers that can fail without causing data loss or an outage.
     const std::int64_t tolerated = std::min(topic.min_isr() - 1, replicas - topic.min_isr());
     return std::tuple(is_clean && !topic.is_badly_spread ? tolerated : 0, replicas, topic.min_isr(),
                       is_clean, replicas - topic.spread.front(), topic.spread,
@@ -119,7 +119,7 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
     }
     model::config::Settings broker = brokers_in(deployment).front()->config;
     for (const auto& [of_topic, key] : kTopicKeysThatMatter) {
-        // Looks up each default once, and not for each topic.
+        // Look up each default only once, instead of once for each topic.
         broker.emplace(key, value_in(broker, model::config::Scope::kBroker, key));
     }
     std::vector<TopicTraits> topics;
@@ -127,7 +127,8 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
         if (model::metadata::is_internal_topic(topic.name)) continue;
         topics.push_back(traits_of_topic(topic.name, &topic, broker, map));
     }
-    // Even without auto.create.topics.enable, a topic that is created without numbers gets these.
+    // Even without auto.create.topics.enable, a topic gets these defaults if it is created without
+    // explicit values.
     if (topics.empty() || deployment.has_known_defaults) {
         topics.push_back(traits_of_topic("", nullptr, broker, map));
     }

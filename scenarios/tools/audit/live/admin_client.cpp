@@ -27,7 +27,8 @@ constexpr std::pair<std::string_view, const char*> kKeysOfJaasOptions[] = {
     {"serviceName", "sasl.kerberos.service.name"},
 };
 
-// Java takes PEM whose lines are joined, as continuation lines leave it. OpenSSL does not.
+// Restores the line feeds of a PEM text. Continuation lines in a properties file join the text into
+// one line, which Java accepts but OpenSSL rejects.
 std::string pem_with_line_feeds(std::string_view text) {
     constexpr std::string_view kDashes = "-----";
     std::string pem;
@@ -66,7 +67,7 @@ public:
             const auto bytes = TRY(read_whole_file(value));
             return key == "ssl.keystore.location" ? identify(bytes, value) : trust(bytes, value);
         }
-        // Java has the names of IANA for ciphers, and librdkafka those of OpenSSL.
+        // Skip this key, because Java uses IANA's cipher names and librdkafka uses OpenSSL's names.
         if (key == "ssl.cipher.suites" && value.starts_with("TLS_")) return {};
         const bool is_for_login = key == "security.protocol" || key == "client.id" ||
                                   key.find("ssl.") != key.npos || key.find("sasl.") != key.npos;
@@ -79,7 +80,8 @@ private:
         const bool is_of_java = model::config::find_key(model::config::Scope::kAdmin, key);
         if (result == RD_KAFKA_CONF_OK || (result == RD_KAFKA_CONF_UNKNOWN && is_of_java))
             return {};
-        // The message of librdkafka would quote the value.
+        // Do not use librdkafka's error message, because it quotes the value, which may be a
+        // secret.
         return sim::Failure(
             fmt::format("librdkafka does not take {} '{}'",
                         result == RD_KAFKA_CONF_UNKNOWN ? "the key" : "this value of", key));
@@ -99,7 +101,7 @@ private:
     Outcome trust(const std::string& bytes, const std::string& name) {
         auto store = TRY(read_key_store(bytes, name, values_["ssl.truststore.password"]));
         store.key = nullptr;
-        // `ssl.ca.pem` would take only the first certificate.
+        // Do not use `ssl.ca.pem`, because it would load only the first certificate.
         const std::string pem = store.pem();
         std::array<char, 512> error{};
         if (rd_kafka_conf_set_ssl_cert(&conf_, RD_KAFKA_CERT_CA, RD_KAFKA_CERT_ENC_PEM, pem.data(),
@@ -122,11 +124,12 @@ private:
     model::config::Settings values_;
 };
 
-// The time to connect and the time for one answer add up to less than ten seconds.
+// The connection timeout and the timeout for one response add up to less than ten seconds.
 constexpr std::int64_t kConnectTimeoutMs = 5000;
 constexpr int kAnswerTimeoutMs = 4000;
 constexpr int kProbeTimeoutMs = 500;
-// librdkafka reports that all brokers are down after it has tried one address of each.
+// The extra time for trying further addresses. librdkafka reports that all brokers are down after
+// it has tried only one address of each broker.
 constexpr std::int64_t kOtherAddressesMs = 1500;
 constexpr std::size_t kTopicsPerRequest = 100;
 
@@ -165,11 +168,11 @@ DescribedConfig described_config_of(const rd_kafka_ConfigResource_t* resource) {
     return config;
 }
 
-/// Sets the keys for TLS and SASL of a properties file. They can have librdkafka's names, or
-/// Java's, with stores in PEM or PKCS#12. Keys for anything else are skipped.
+/// Applies the TLS and SASL settings of a properties file to `conf`, and skips all other keys. The
+/// file can use librdkafka's or Java's key names. Stores must be in PEM or PKCS#12 format.
 /// Departs: librdkafka 2.0 sends the certificate of a keystore without the rest of its chain.
-/// Fails: a file cannot be read, a store is JKS, or librdkafka refuses a key. No error has a
-/// secret.
+/// Fails: a file cannot be read, a store is in JKS format, or librdkafka rejects a key. Errors
+/// never contain secrets.
 sim::Result<void, FileError> apply_command_config(rd_kafka_conf_t& conf, const std::string& path) {
     const auto text = read_whole_file(path);
     if (!text) return sim::Failure(FileError{.path = "--command-config", .message = text.error()});
@@ -201,11 +204,12 @@ sim::Result<void, FileError> AdminClient::connect(
     rd_kafka_conf_set_log_cb(conf.get(), nullptr);
     rd_kafka_conf_set_error_cb(conf.get(), on_error);
     rd_kafka_conf_set_opaque(conf.get(), this);
-    // A producer that is not idempotent sends nothing by itself, and joins no group.
+    // Use a producer handle without idempotence, because it sends no requests by itself and joins
+    // no group.
     std::array<char, 512> error{};
     handle_.reset(rd_kafka_new(RD_KAFKA_PRODUCER, conf.get(), error.data(), error.size()));
     if (!handle_) return fail(error.data());
-    static_cast<void>(conf.release());  // The handle owns it.
+    static_cast<void>(conf.release());  // The handle now owns the configuration.
 
     const Stopwatch stopwatch;
     const auto now_ms = [&] { return stopwatch.elapsed_ns() / 1'000'000; };
@@ -223,7 +227,8 @@ sim::Result<void, FileError> AdminClient::connect(
     if (is_refused_) return fail(with_reason("the login failed"));
     const std::string message = with_reason("no broker has answered") +
                                 "; check the address, and the settings in --command-config";
-    // A thread may be waiting for a name server, and destroying the handle would wait for it.
+    // Leak the handle. One of its threads may be waiting for a DNS server, and destroying the
+    // handle would block until that thread ends.
     if (!are_all_down_) static_cast<void>(handle_.release());
     return fail(message);
 }
@@ -242,7 +247,7 @@ sim::Result<std::vector<DescribedConfig>, std::string> AdminClient::describe(
                                                       rd_kafka_queue_destroy);
     std::vector<DescribedConfig> configs;
     for (std::span<const std::string> left = names; !left.empty();) {
-        // A broker describes only itself.
+        // Request one broker at a time, because a broker describes only itself.
         const auto batch = left.first(of_topics ? std::min(left.size(), kTopicsPerRequest) : 1);
         left = left.subspan(batch.size());
         send_describe_configs(handle_.get(), type, batch, answers.get());

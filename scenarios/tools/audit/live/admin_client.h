@@ -13,15 +13,16 @@
 
 namespace assize::scenarios::audit {
 
-/// The answer of DescribeConfigs for a broker or a topic, without secrets and null values.
+/// The DescribeConfigs response for a broker or a topic, without secrets and null values.
 struct DescribedConfig {
     std::string name;
-    model::config::Settings own = {};  // Set for it, and for a broker also for all brokers.
-    model::config::Settings all = {};  // With the defaults. Empty for a topic.
+    /// The settings that are set explicitly. For a broker, they include cluster-wide settings.
+    model::config::Settings own = {};
+    model::config::Settings all = {};  // All settings, including the defaults. Empty for a topic.
 };
 
-/// A client of a real cluster that can only read. It prints nothing. Its errors are sentences with
-/// the reason that librdkafka or the broker gave.
+/// A read-only client for a real cluster. It prints nothing. Its errors are sentences that include
+/// the reason given by librdkafka or the broker.
 class AdminClient {
 public:
     using Metadata =
@@ -31,12 +32,13 @@ public:
     AdminClient(const AdminClient&) = delete;
     AdminClient& operator=(const AdminClient&) = delete;
 
-    /// Must succeed before the other calls. Waits for at most five seconds.
+    /// Connects to the cluster, and waits for at most five seconds. This call must succeed before
+    /// any other method is called.
     sim::Result<void, FileError> connect(const std::string& bootstrap_servers,
                                          const std::optional<std::string>& command_config);
     /// Returns the brokers that are up, and the topics that the user may describe.
     sim::Result<Metadata, std::string> metadata();
-    /// Leaves out a topic that was deleted meanwhile.
+    /// Returns the settings of the named brokers or topics. Skips topics that have been deleted.
     sim::Result<std::vector<DescribedConfig>, std::string> describe(
         rd_kafka_ResourceType_t type, const std::vector<std::string>& names);
 
@@ -44,7 +46,7 @@ private:
     static void on_error(rd_kafka_t*, int code, const char* reason, void* self);
     std::string with_reason(const std::string& failure);
 
-    std::string reason_;  // The latest error of a connection.
+    std::string reason_;  // The most recent connection error.
     bool is_refused_ = false;
     bool are_all_down_ = false;
     std::unique_ptr<rd_kafka_t, void (*)(rd_kafka_t*)> handle_{nullptr, rd_kafka_destroy};

@@ -21,7 +21,7 @@ std::string described_value(const DescribedConfig& config, std::string_view key)
     return found == config.all.end() ? "" : found->second;
 }
 
-// No request returns the release, so the keys that a broker has must show it.
+// Infers the release from the keys that the broker knows, because no request returns the release.
 KafkaVersion release_of_broker(const DescribedConfig& broker, Reading& reading) {
     constexpr const char* kProtocol = "inter.broker.protocol.version";
     std::optional<KafkaVersion> version = version_at(described_value(broker, kProtocol));
@@ -51,7 +51,7 @@ Configuration configuration_of_broker(const DescribedConfig& broker, const std::
     return node;
 }
 
-// Metadata names a broker that is down only as a replica.
+// Adds the brokers that are down. A Metadata response mentions them only in the replica lists.
 void add_brokers_that_are_down(std::vector<DescribedConfig>& brokers, Reading& reading) {
     for (const std::int32_t id : reading.deployment.brokers_with_replicas()) {
         const std::string name = std::to_string(id);
@@ -80,7 +80,8 @@ std::map<std::string, Topic> topics_in(const rd_kafka_metadata_t& metadata) {
             replicas[it.id].assign(it.replicas, it.replicas + it.replica_cnt);
             fewest = std::min(fewest, it.replica_cnt);
         }
-        if (replicas.empty() || fewest == 0) continue;  // It is being created or deleted.
+        // Skip a topic that is being created or deleted.
+        if (replicas.empty() || fewest == 0) continue;
         for (auto& [id, own] : replicas) topic.assignment.push_back(std::move(own));
         topic.replication_factor = static_cast<std::int16_t>(fewest);
         topics.emplace(each.topic, std::move(topic));

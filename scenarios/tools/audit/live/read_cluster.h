@@ -9,15 +9,16 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns the nodes and topics of a running cluster, with the settings that are not defaults. Its
-/// only source has the format kLiveCluster; files of clients can be read into it afterwards.
+/// Returns the nodes and topics of a running cluster, with their non-default settings. The result
+/// has one source, whose format is kLiveCluster. Client files can be added afterwards.
 ///
-/// `command_config` is the path of a properties file with the keys of librdkafka or of Java for TLS
-/// and SASL. After the login, only Metadata without auto-creation and DescribeConfigs are sent.
-/// All threads of librdkafka have ended on success, so the caller may fork.
+/// `command_config` is the path of a properties file with TLS and SASL settings for librdkafka or
+/// Java. After authentication, the function sends only DescribeConfigs requests and Metadata
+/// requests without auto-creation. On success, all librdkafka threads have ended, so the caller may
+/// fork.
 /// Requires: no InterruptGuard exists, so that Ctrl-C ends the program while it waits.
-/// Fails: within ten seconds, if the cluster is unreachable, refuses the login, or denies a
-/// request. The path of the error is the option or the file.
+/// Fails: the cluster is unreachable, rejects the authentication, or denies a request. The function
+/// fails within ten seconds. The error's path names the option or the file.
 sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_servers,
                                                 const std::optional<std::string>& command_config);
 

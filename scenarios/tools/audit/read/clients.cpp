@@ -1,4 +1,4 @@
-// The properties of Java's clients and of librdkafka.
+// Reads the properties files of Java clients and librdkafka clients.
 
 #include "scenarios/tools/audit/read/clients.h"
 
@@ -23,8 +23,8 @@ using model::config::find_key;
 using model::config::Scope;
 
 struct LibrdkafkaValue {
-    std::string_view keys;    // Java's.
-    std::string_view values;  // librdkafka's.
+    std::string_view keys;    // The Java client's key names.
+    std::string_view values;  // librdkafka's values for these keys.
     std::string_view java;
 };
 constexpr LibrdkafkaValue kLibrdkafkaValues[] = {
@@ -54,7 +54,7 @@ bool is_key_of_java(std::string_view name) {
 bool is_key_of_librdkafka(const std::string& name) {
     const std::unique_ptr<rd_kafka_conf_t, decltype(&rd_kafka_conf_destroy)> conf(
         rd_kafka_conf_new(), rd_kafka_conf_destroy);
-    // librdkafka knows two keys of Java in order to refuse them.
+    // librdkafka recognizes two Java keys only in order to reject them, so they do not count.
     return rd_kafka_conf_set(conf.get(), name.c_str(), "", nullptr, 0) != RD_KAFKA_CONF_UNKNOWN &&
            !is_among_words("ssl.truststore.location sasl.jaas.config", name);
 }
@@ -64,13 +64,14 @@ bool has_key_of_client(Scope scope, std::string_view key) {
                                            : find_key(scope, key) != nullptr;
 }
 
-// The numbers of the keys of a file that only one kind of program has.
+// For each kind of program, the number of keys in a file that only this kind of program has.
 struct KeyCounts {
     int of_clients = 0;
     int of_java = 0;
     int of_librdkafka = 0;
     int of_brokers = 0;
-    int of_frameworks = 0;  // Streams, Connect and MirrorMaker, which change the defaults.
+    /// Keys of Streams, Connect and MirrorMaker. These frameworks change the client defaults.
+    int of_frameworks = 0;
     bool has_bootstrap = false;
 };
 
@@ -94,7 +95,7 @@ bool is_client_file(const InputFile& file) {
     const KeyCounts counts = count_client_keys(file);
     if (counts.of_frameworks > 0 || (counts.of_brokers > 0 && !counts.has_bootstrap)) return false;
     return counts.of_clients > 0 && counts.of_clients >= counts.of_brokers &&
-           counts.of_clients * 10 >= std::ssize(file.properties);  // Not one word of some prose.
+           counts.of_clients * 10 >= std::ssize(file.properties);  // Excludes ordinary text.
 }
 
 bool is_librdkafka_file(const InputFile& file) {
@@ -104,7 +105,8 @@ bool is_librdkafka_file(const InputFile& file) {
     return counts.of_librdkafka > counts.of_java || name.find("rdkafka") != name.npos;
 }
 
-// Returns the settings of each client of a file. A key that only one kind has shows that it exists.
+// Splits the settings of a file into producer and consumer settings. A key that only producers have
+// shows that the file configures a producer, and likewise for consumers.
 std::map<Scope, std::vector<ClientSetting>> by_kind_of_client(
     const InputFile& file, const std::vector<ClientSetting>& settings, Reading& reading) {
     std::map<Scope, std::vector<ClientSetting>> clients;
@@ -154,7 +156,8 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
 }
 
 void translate_from_librdkafka(Written& setting) {
-    // The keys of topics can have a prefix. Their automatic commits are for the legacy consumer.
+    // Topic-level keys can have the prefix "topic.", which is removed here. The topic-level
+    // auto.commit keys are an exception, because they apply only to the legacy consumer.
     constexpr std::string_view kPrefix = "topic.";
     if (setting.key.starts_with(kPrefix) && !has_any_part(setting.key, "auto.commit") &&
         is_key_of_librdkafka(setting.key) &&
@@ -216,7 +219,8 @@ void add_defaults_of_librdkafka(Client& client) {
         config.emplace(Client::kAutoOffsetStore, "true");
         return;
     }
-    // librdkafka shortens the time of a request to what is left for its records; Java refuses that.
+    // librdkafka shortens the request timeout to the remaining delivery time of the records. Do the
+    // same here, because the Java client would reject a longer request timeout.
     const auto number = [&](const char* key) {
         return config.contains(key) ? model::config::read_number(config[key]) : std::nullopt;
     };
@@ -261,7 +265,7 @@ Client& add_client(std::size_t source, const std::vector<ClientSetting>& setting
         Written written = setting->written;
         section.places.erase(key);
         section.places.emplace(key, setting->place);
-        // Only the presence of an id matters, and ids are often variables.
+        // An id is often a variable. Its value is not needed, because only its presence matters.
         if (key.ends_with(".id") && !unresolved_in(written.value).empty())
             written.value = "variable";
         if (!is_key_of_java(key) && find_key(Scope::kTopic, key)) {

@@ -8,14 +8,14 @@
 
 namespace assize::scenarios::audit {
 
-/// A setting of a client under Java's key, and the place that replaces it.
+/// A client setting under the Java client's key name, and the place in the file to edit it.
 struct ClientSetting {
     Written written;
     Place place;
 };
 
-/// Adds a client with the settings, of which a later one overrides an earlier one, and adds its
-/// section. The places of `section` are for keys that `settings` lacks.
+/// Adds a client and its section. A later setting overrides an earlier setting with the same key.
+/// The places in `section` are used for keys that are missing from `settings`.
 Client& add_client(std::size_t source, const std::vector<ClientSetting>& settings, Section section,
                    Reading& reading);
 

@@ -13,16 +13,18 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// The conventions of the images whose names contain one of `names`.
+/// The conventions of a family of container images. An image belongs to the family if its name
+/// contains one of `names`.
 struct ContainerImage {
     std::string_view names;
-    std::string prefix;  // Of the variables that become settings.
-    std::string volume;  // The folder at which it expects a volume.
-    std::string logs;    // Its default for log.dirs, or ZooKeeper's folders.
+    std::string prefix;  // The prefix of the environment variables that become settings.
+    std::string volume;  // The folder at which the image expects a volume.
+    std::string logs;    // The image's default for log.dirs, or ZooKeeper's data folders.
     bool has_sample_settings = false;
 };
 
-// Source: the Dockerfile and the start script of each image. The last row is for all others.
+// The last entry matches all other images.
+// Source: the Dockerfile and the start script of each image.
 const ContainerImage kKafkaImages[] = {
     {"apache/kafka", "KAFKA_", "/var/lib/kafka/data", "/tmp/kafka-logs"},
     {"/cp-kafka: /cp-server: /cp-enterprise-kafka:", "KAFKA_", "/var/lib/kafka/data",
@@ -41,13 +43,13 @@ const ContainerImage kZooKeeperImages[] = {
     {":", "", "", "/data,/datalog"},
 };
 
-/// Bitnami's image takes these also without CFG_.
+/// Bitnami's image accepts these variables even without CFG_ in their names.
 constexpr std::string_view kBitnamiAliases =
     "LISTENER _ID PROCESS_ROLES QUORUM_VOTERS REPLICATION_FACTOR MIN_ISR LOG_DIRS "
     "LOG_FLUSH_INTERVAL "
     "LOG_RETENTION LOG_SEGMENT_BYTES MESSAGE_MAX_BYTES NUM_PARTITIONS _THREADS SOCKET_ SSL_ "
     "ZOOKEEPER_CONNECT DELETE_TOPIC_ENABLE AUTO_CREATE_TOPICS_ENABLE";
-/// Parts of the names of variables that configure the container or the JVM.
+/// A variable whose name contains one of these words configures the container or the JVM.
 constexpr std::string_view kOtherVariables =
     "_OPTS JMX LOG4J TOPICS_SEPARATOR KAFKA_VERSION KAFKA_HOME CLUSTER_ID ENABLE_KRAFT";
 
@@ -61,7 +63,7 @@ std::optional<KafkaVersion> release_of_image(const std::string& image) {
     std::string tag = colon == image.npos ? "latest" : image.substr(colon + 1);
     if (const auto at = tag.find("kafka-"); at != tag.npos) tag.erase(0, at + 6);
     if (has_any_part(image, "wurstmeister/")) {
-        // Scala's version comes first. There has been no image since 2.8.
+        // The tag starts with the Scala version. This image was last published for Kafka 2.8.
         return version_at(tag.substr(tag.starts_with("2.1") ? tag.find('-') + 1 : 0))
             .value_or(KafkaVersion{2, 8});
     }
@@ -73,7 +75,8 @@ std::optional<KafkaVersion> release_of_image(const std::string& image) {
     return major == 4 ? KafkaVersion{1, minor} : KafkaVersion{0, 11};
 }
 
-/// Returns the source of the innermost mount that holds the folder. Empty if there is none.
+/// Returns the source of the innermost mount that contains the folder. Returns an empty string if
+/// no mount contains the folder.
 std::string source_of(const std::string& folder, const std::map<std::string, std::string>& mounts) {
     std::string found;
     for (const auto& [target, source] : mounts) {
@@ -82,7 +85,7 @@ std::string source_of(const std::string& folder, const std::map<std::string, std
     return found;
 }
 
-/// Returns true if a named volume or a folder of the host holds the folder.
+/// Returns true if the folder is stored in a named volume or in a folder of the host.
 bool is_on_volume(const std::string& folder, const std::map<std::string, std::string>& mounts) {
     const std::string source = source_of(folder, mounts);
     return !source.empty() && source != ComposeService::kInMemory;
@@ -107,8 +110,8 @@ std::vector<std::string> words_of_command(std::string command) {
     return parts_of(command, ' ');
 }
 
-/// Adds the topics that a command creates by `kafka-topics --create` with a number of replicas.
-/// Returns false if it may also create others.
+/// Adds the topics that a command creates with `kafka-topics --create` and an explicit replication
+/// factor. Returns false if the command may also create other topics.
 bool read_topics_of_command(const ComposeService& service, std::string command, Reading& reading) {
     const auto& [file, node] = service.with("command");
     std::ranges::replace(command, '=', ' ');
@@ -142,11 +145,12 @@ bool read_topics_of_command(const ComposeService& service, std::string command, 
 void read_broker_storage(const ComposeService& service, const ContainerImage& image,
                          Configuration& node, Reading& reading) {
     auto mounts = service.mounts(reading);
-    // These images declare the folder, so an anonymous volume hides a mount above it.
+    // These images declare the folder as a volume. Docker therefore creates an anonymous volume,
+    // which hides any mount of a parent folder.
     if (image.logs == image.volume) mounts.emplace(image.volume, "");
     std::string logs = node["log.dirs"].empty() ? node["log.dir"] : node["log.dirs"];
     if (logs.empty()) logs = image.logs;
-    // Without a hostname, each container has a new one, and so a new folder.
+    // Without a fixed hostname, each new container gets a new hostname and thus a new log folder.
     const bool is_renamed = has_any_part(logs, "$HOSTNAME") && !service["hostname"];
     const bool is_manual = node.section.for_other_keys->edit.kind == Edit::Kind::kManual;
     for (const std::string key : {"log.dirs", "metadata.log.dir"}) {
@@ -156,7 +160,8 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
             node.has_volume = false;
             if (is_manual || ((folder + "/").starts_with(image.volume + "/") && !is_renamed))
                 continue;
-            // The image's user can write only to a volume at the expected folder.
+            // The user in the image can write to a volume only if it is mounted at the expected
+            // folder.
             const std::string moved = image.volume + (key == "log.dirs" ? "" : "/metadata");
             const auto own = node.section.places.find(key);
             Place place = own == node.section.places.end()
@@ -177,7 +182,7 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
     }
 }
 
-/// Reads "orders:4:2,prices:1:1:compact".
+/// Reads a list of topics such as "orders:4:2,prices:1:1:compact".
 void read_created_topics(const ComposeService::Variable& variable, Reading& reading) {
     const auto& [key, list, path, line] = variable.setting;
     std::vector<std::string> written;
@@ -187,7 +192,7 @@ void read_created_topics(const ComposeService::Variable& variable, Reading& read
         words.resize(std::max<std::size_t>(words.size(), 3));
         if (words[0].empty()) continue;
         Topic topic{.name = words[0]};
-        // A variable can stand for all of an entry.
+        // A single variable can stand for a whole entry.
         if (words[1].empty()) words[1] = words[2] = unresolved_in(each);
         topic.partitions = reading.count({key, words[1], path, line}, 1);
         topic.replication_factor = static_cast<std::int16_t>(
@@ -262,7 +267,7 @@ void put_service_variables(const ComposeService& service, const ContainerImage& 
 
 void put_overrides(ComposeService shell, const std::string& command, Configuration& node,
                    Reading& reading) {
-    // The container's shell replaces the variables that Compose has left.
+    // The container's shell expands the variables that Compose did not expand.
     for (const auto& [name, each] : shell.environment(reading)) {
         shell.variables[name] = each.setting.value;
     }
@@ -288,7 +293,7 @@ Configuration read_broker_service(const ComposeService& service, const Container
     put_service_variables(service, image, node, reading);
     if (has_any_part(command, "--override")) put_overrides(service, command, node, reading);
     if (node.settings.size() == defaults && image.names == "apache/kafka") {
-        // With the first variable, this image would drop its whole server.properties.
+        // As soon as any variable is set, this image ignores its whole default server.properties.
         node.put_defaults(kSampleSettings);
         node.section.for_other_keys = manual_place(
             "Configure the node fully by variables, with KAFKA_{KEY}={value}", node.path);
@@ -344,7 +349,7 @@ ServiceKind kind_of_service(const ComposeService& service, const std::string& im
     const bool has_quorum = has_any_part(names,
                                          "KAFKA_ZOOKEEPER_CONNECT CFG_ZOOKEEPER_CONNECT "
                                          "_PROCESS_ROLES");
-    // Kafka's images also run its tools.
+    // Check the command, because Kafka images are also used to run command-line tools.
     const bool starts_kafka =
         command.empty() ||
         has_any_part(command, "kafka-server-start start-kafka docker/run /run.sh docker/launch");
@@ -353,7 +358,8 @@ ServiceKind kind_of_service(const ComposeService& service, const std::string& im
                                                                        : ServiceKind::kOther;
 }
 
-/// Also takes the release from the image. Recognises an image of the user's own by its variables.
+/// Returns the conventions of the service's image, and takes the Kafka release from the image name.
+/// A custom image is recognized by its environment variables.
 const ContainerImage& conventions_of(const ComposeService& service, const std::string& image,
                                      Reading& reading) {
     const auto& [file, node] = service.parts.back();
@@ -385,7 +391,7 @@ const ContainerImage& conventions_of(const ComposeService& service, const std::s
 
 void read_compose(const std::vector<InputFile>& files, Reading& reading) {
     std::vector<Configuration> nodes;
-    Reading unused;  // Other services add no notes about their variables.
+    Reading unused;  // Discards the notes about the variables of unrelated services.
     const auto services = compose_services(files, reading);
     const auto command_of = [&](const ComposeService& service) {
         const std::string entrypoint = service.text_of("entrypoint", unused);
@@ -437,7 +443,7 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
 bool is_compose(const InputFile& file) {
     if (file.documents.size() != 1) return false;
     const Yaml& root = file.documents[0];
-    // One of several files may have only their networks.
+    // If the configuration is split into several files, one file may define only the networks.
     return !root["image"] &&
            (root["services"].kind == Yaml::Kind::kMap || (root["networks"] && root["version"]));
 }

@@ -13,13 +13,14 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Reads the lines NAME=value of .env or of an env_file.
+/// Reads the NAME=value lines of a .env file or an env_file.
 std::vector<ComposeService::Variable> variables_in(const InputFile& file) {
     std::vector<ComposeService::Variable> variables;
     for (int number = 0; const std::string& line : file.lines) {
         ++number;
         const std::size_t equals = line.find('=');
-        const auto words = parts_of(line.substr(0, equals), ' ');  // The first can be "export".
+        // The first word can be "export".
+        const auto words = parts_of(line.substr(0, equals), ' ');
         if (equals == line.npos || words.empty() || words[0][0] == '#') continue;
         const std::string_view value = model::config::trimmed({line.data() + equals + 1});
         const bool is_quoted = value.starts_with('"') || value.starts_with('\'');
@@ -34,7 +35,7 @@ std::vector<ComposeService::Variable> variables_in(const InputFile& file) {
     return variables;
 }
 
-/// Returns the position of the brace that closes the one at the beginning of `text`.
+/// Returns the position of the brace that closes the opening brace at the start of `text`.
 std::size_t closing_brace(std::string_view text) {
     for (std::size_t i = 0, depth = 0; i < std::min<std::size_t>(text.size(), 4096); ++i) {
         if (text[i] == '{') ++depth;
@@ -48,7 +49,8 @@ std::span<const Yaml> items_or_scalar(const Yaml& node) {
     return node.kind == Yaml::Kind::kScalar ? std::span(&node, 1) : std::span(node.children);
 }
 
-/// Adds a part after those that it extends, of which there can be `depth`.
+/// Appends the definitions that `part` extends, and then `part` itself. Follows at most `depth`
+/// levels of `extends`.
 void add_service_parts(const ComposeService::Part& part, int depth,
                        std::vector<ComposeService::Part>& parts, Reading& reading) {
     if (const Yaml& base = (*part.node)["extends"]) {
@@ -136,7 +138,7 @@ std::map<std::string, ComposeService::Variable> ComposeService::environment(
             const bool is_item = each.key.empty();
             const std::size_t equals = is_item ? each.text.find('=') : each.text.npos;
             const std::string key = is_item ? each.text.substr(0, equals) : each.key;
-            // A name without a value takes that of the variable.
+            // An entry without a value takes its value from the variable with the same name.
             const bool has_value = is_item ? equals != each.text.npos : bool(each);
             add({{key, has_value ? each.text.substr(equals + 1) : "${" + key + "}", file->path,
                   each.line},
@@ -186,7 +188,7 @@ std::vector<Place> ComposeService::places_of_volume(const std::string& folder) c
             continue;
         mount = place_in(*file, each, {}, volume + ":" + folder);
     }
-    // In a list that an anchor shares, all services would get the same volume.
+    // If the list is shared through a YAML anchor, an edit would give all services the same volume.
     if (mount.edit.line < node->line) {
         return {manual_place(fmt::format("Mount a volume of its own at {} in {}", folder, name))};
     }

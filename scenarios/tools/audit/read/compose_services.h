@@ -11,14 +11,16 @@
 
 namespace assize::scenarios::audit {
 
-/// A service of Docker Compose, after `extends` and later files are applied.
-/// Source: the Compose Specification. Departs: the process's environment sets no variable.
+/// A Docker Compose service, after `extends` and override files have been applied.
+/// Source: the Compose Specification.
+/// Departs: variables are never taken from the environment of the process.
 struct ComposeService {
-    static constexpr const char* kInMemory = "<memory>";  // The source of a tmpfs or a ramfs.
+    /// The source that mounts() reports for a tmpfs or a ramfs.
+    static constexpr const char* kInMemory = "<memory>";
 
     struct Part {
         std::shared_ptr<const InputFile> file;
-        const Yaml* node;  // In that file.
+        const Yaml* node;  // Points into `file`.
     };
     struct Variable {
         Written setting;
@@ -26,30 +28,32 @@ struct ComposeService {
     };
 
     std::string name;
-    std::vector<Part> parts;                       // The strongest is the last.
-    std::map<std::string, std::string> variables;  // Of the file .env.
+    /// The definitions of the service. A later part overrides an earlier part.
+    std::vector<Part> parts;
+    std::map<std::string, std::string> variables;  // The variables from the .env file.
     std::set<std::string> volumes_in_memory;       // Named volumes of the type tmpfs or ramfs.
 
-    /// Returns the strongest part that has the key, or else the last one.
+    /// Returns the last part that has the key. If no part has the key, returns the last part.
     Part with(std::string_view key) const;
-    /// Returns the value of a key in that part.
+    /// Returns the value of a key in the part that with() selects.
     const Yaml& operator[](std::string_view key) const { return (*with(key).node)[key]; }
-    /// Returns the text with its variables replaced. Those without a value remain as ${NAME}.
+    /// Returns the text with its variables expanded. A variable without a value remains as ${NAME}.
     std::string resolved(std::string_view text, Reading& reading) const;
-    /// Returns the resolved value of a key. Blanks separate the items of a list.
+    /// Returns the value of a key with its variables expanded. List items are joined with spaces.
     std::string text_of(std::string_view key, Reading& reading) const;
-    /// Returns the variables of `env_file` and `environment`. Refuses a missing file.
+    /// Returns the variables of `env_file` and `environment`. Reports an error for a missing file.
     std::map<std::string, Variable> environment(Reading& reading) const;
-    /// Returns the place that adds a variable.
+    /// Returns the place in the file at which a new variable can be added.
     Place place_of_new(const std::string& variable, const std::string& value = "{value}") const;
-    /// Returns the sources by their paths in the container. An anonymous volume has no source.
+    /// Maps each mount path in the container to its source. An anonymous volume has an empty
+    /// source.
     std::map<std::string, std::string> mounts(Reading& reading) const;
-    /// Returns the places that mount a new named volume.
+    /// Returns the places to edit in order to mount a new named volume at `folder`.
     std::vector<Place> places_of_volume(const std::string& folder) const;
 };
 
-/// Returns the services in the order of their files.
-/// Requires: each file has a document.
+/// Returns the services in the order in which the files define them.
+/// Requires: each file contains a YAML document.
 std::vector<ComposeService> compose_services(const std::vector<InputFile>& files, Reading& reading);
 
 }  // namespace assize::scenarios::audit

@@ -21,7 +21,7 @@ bool is_own_key(const Change& change) {
            change.key == Change::kRacks;
 }
 
-/// Returns the change of the brokers' key from which new topics take a setting.
+/// Converts a change of a topic setting into a change of the corresponding broker default.
 Change as_default(Change change) {
     if (change.key == Change::kReplicationFactor) change.key = "default.replication.factor";
     if (const auto* facts = model::config::find_key(Scope::kTopic, change.key)) {
@@ -32,7 +32,7 @@ Change as_default(Change change) {
     return change;
 }
 
-/// Returns the instruction for a setting that no file has.
+/// Returns a manual instruction for changing a setting that is not in any file.
 std::string instruction_for(const Change& change, const Deployment& deployment,
                             std::span<const std::string> topics) {
     const auto& [scope, key, present, proposed, all_topics] = change;
@@ -99,8 +99,8 @@ std::string with_key(std::string_view text, const Change& change, std::span<cons
     return result.append(text);
 }
 
-/// Edits without their values, in the order of edits_of(), each with its value and
-/// Place::replaced.
+/// Identifies an edit whose value is not filled in yet. The keys sort in the order that edits_of()
+/// returns. PendingEdits maps each key to the edit's value and to Place::replaced.
 using EditKey = std::tuple<bool, std::string, int, Edit::Kind, int, std::string>;
 using PendingEdits = std::map<EditKey, std::pair<std::string, std::optional<std::size_t>>>;
 
@@ -114,7 +114,7 @@ void add_pending(const Place& place, const Change& change, std::span<const Chang
         value = change.proposed;
         return;
     }
-    // One number counts the nodes that are both brokers and voters.
+    // Combined nodes have a single count for brokers and voters, so use the larger number.
     const auto number = [](const std::string& text) {
         return model::config::read_number(text).value_or(0);
     };
@@ -142,7 +142,7 @@ void add_change(const Change& change, std::span<const Change> all, const Deploym
         add_pending(manual_place(instruction_for(change, deployment, topics)), change, all,
                     pending);
     }
-    // A cluster that has run before needs more than its files.
+    // For an existing cluster, editing the files is not enough, so add manual instructions.
     const auto instruct = [&](const char* text) {
         add_pending(manual_place(text), change, all, pending);
     };
@@ -184,7 +184,7 @@ std::vector<Edit> edits_of(std::span<const Change> changes, const Deployment& de
             edits.back() != Edit{kind, edits.back().text, path, line, lines}) {
             edits.push_back({kind, text, path, line, lines});
         } else {
-            // Edits at one place share the keys that they add above their settings.
+            // If two edits insert at the same place, write their common parent keys only once.
             const auto same = std::ranges::mismatch(text, previous).in1 - text.begin();
             const std::size_t shared = text.rfind('\n', static_cast<std::size_t>(same));
             if (text != previous) {

@@ -1,6 +1,7 @@
-// Source: bitnami/charts, bitnami/kafka. Version 24 of the chart replaced `replicaCount` and keys
-// like `defaultReplicationFactor` by `controller`, `broker` and `extraConfig`. Version 32 has
-// Kafka 4 and `overrideConfiguration`.
+// Reads the values of Bitnami's Helm chart. Version 24 of the chart replaced `replicaCount` and
+// keys like `defaultReplicationFactor` with `controller`, `broker` and `extraConfig`. Version 32
+// introduced Kafka 4 and `overrideConfiguration`.
+// Source: bitnami/charts, bitnami/kafka.
 
 #include <fmt/format.h>
 
@@ -16,11 +17,11 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// A value of the chart before version 24, which sets a key of Kafka.
+/// A Helm value that sets a Kafka key in chart versions before 24.
 struct ChartSetting {
     const char* name;
     const char* key;
-    const char* preset;  // Empty if it is Kafka's default.
+    const char* preset;  // The chart's default. Empty if it equals Kafka's default.
 };
 
 constexpr ChartSetting kChartSettings[] = {
@@ -39,7 +40,8 @@ constexpr ChartSetting kChartSettings[] = {
     {"transactionStateLogReplicationFactor", "transaction.state.log.replication.factor", "1"},
 };
 
-/// Files of values, of which the later override the earlier. A path is like "broker.replicaCount".
+/// A list of Helm values files, in which later files override earlier files. A value is addressed
+/// by a path such as "broker.replicaCount".
 class ChartValues {
 public:
     struct Found {
@@ -48,15 +50,15 @@ public:
         const Yaml& node;
     };
 
-    /// Requires: each file has a document.
+    /// Requires: each file contains a YAML document.
     explicit ChartValues(std::span<const InputFile> files) : files_(files) {}
 
-    /// Returns the node in each file.
+    /// Returns the YAML node at `path` in each file.
     std::vector<Found> all(std::string_view path) const {
         read_.emplace(path);
         std::vector<Found> found;
         for (const InputFile& file : files_) {
-            // A chart that depends on Bitnami's has the values under its name.
+            // A chart that depends on Bitnami's chart nests the values under the key "kafka".
             const Yaml& top = file.documents[0];
             const bool is_own = top["image"] || (top["kraft"] && !top["kafka"]["kraft"]);
             const Yaml& root = top["kafka"].children.empty() || is_own ? top : top["kafka"];
@@ -66,14 +68,15 @@ public:
         }
         return found;
     }
-    /// Returns the node that counts, or the missing node of the last file.
+    /// Returns the node from the last file that sets `path`. If no file sets it, returns a null
+    /// node in the last file.
     Found operator[](std::string_view path) const {
         const std::vector<Found> found = all(path);
         const auto last = std::find_if(found.rbegin(), found.rend(),
                                        [](const Found& each) { return bool(each.node); });
         return last == found.rend() ? found.back() : *last;
     }
-    /// Returns true if any of the paths, which blanks separate, has a node. That does not read it.
+    /// Returns true if any of the space-separated paths exists. Does not mark the paths as read.
     bool has(std::string_view paths) const {
         return std::ranges::any_of(parts_of(paths, ' '), [&](const auto& path) {
             return ChartValues(files_)[path].node.line != 0;
@@ -99,7 +102,7 @@ public:
         }
         return node ? word == "true" || word == "yes" : preset;
     }
-    /// Lists the values that no other function has looked up.
+    /// Adds notes about the values that were never looked up.
     void ignore_unread(Reading& reading) const {
         const std::string read = fmt::format("image.repository {}", fmt::join(read_, " "));
         for (const auto& [file, root, node] : all("")) {
@@ -133,7 +136,7 @@ bool is_helm_values(const InputFile& file) {
                    "externalAccess.autoDiscovery")) {
         return true;
     }
-    // Many charts have these.
+    // Many unrelated charts also have the following keys, so the file must also mention Kafka.
     const auto names_kafka = [](const std::string& text) {
         return has_any_part(model::config::lowered(text), "kafka .replication.factor min.insync");
     };
@@ -161,7 +164,8 @@ void put_chart_variables(const ChartValues& values, const std::string& path, Con
     }
 }
 
-/// Reads the nodes whose values begin with `prefix`, apart from their settings.
+/// Reads the node count and the storage from the values that start with `prefix`. Does not read the
+/// Kafka settings of the nodes.
 Configuration read_chart_pool(const ChartValues& values, const std::string& prefix,
                               std::int32_t preset, Reading& reading) {
     const auto [file, root, count] = values[prefix + "replicaCount"];
@@ -193,7 +197,7 @@ std::vector<Configuration> read_old_chart(const ChartValues& values, Reading& re
         pool.put_defaults("process.roles=broker,controller");
         pool.section.places.emplace(Change::kVoters, values.place("replicaCount"));
     }
-    // A whole server.properties replaces all other settings.
+    // The value `config` is a complete server.properties, which replaces all other settings.
     if (const auto [file, root, config] = values["config"]; !config.text.empty()) {
         pool.put_all(file, config, reading);
         pool.section.for_other_keys = values.place("config", "|", "{key}={value}");
@@ -201,7 +205,8 @@ std::vector<Configuration> read_old_chart(const ChartValues& values, Reading& re
     }
     for (const auto& [name, key, preset] : kChartSettings) {
         const auto [file, root, node] = values[name];
-        // The underscore in "_1000" keeps Helm from writing a number with an exponent.
+        // Remove the underscore of a value such as "_1000". It only prevents Helm from writing the
+        // number in exponent notation.
         const std::string value = node ? node.text.substr(node.text.starts_with('_')) : preset;
         if (value.empty())
             pool.section.places.emplace(key, values.place(name));
@@ -266,7 +271,7 @@ std::vector<Configuration> read_new_chart(const ChartValues& values, Reading& re
     return pools;
 }
 
-/// Notes the values that seem to decide about loss, but that this chart does not read.
+/// Adds notes about values that look relevant to data loss, but that this chart version ignores.
 void note_unread_values(const ChartValues& values, bool is_new, Reading& reading) {
     std::vector<std::string> paths = {"minInsyncReplicas", "replicas"};
     if (is_new) paths.insert(paths.end(), {"replicaCount", "persistence"});

@@ -27,7 +27,7 @@ std::int32_t unused_id(const std::vector<Node>& nodes) {
     return id;
 }
 
-/// Returns a node with the id -1 if it has none.
+/// Builds a node from its configuration. The node's id is -1 if no id is configured.
 Node configured_node(const Configuration& configuration, Reading& reading) {
     Node node{.id = -1, .has_volume = configuration.has_volume};
     for (const auto& [key, setting] : configuration.settings) {
@@ -67,7 +67,8 @@ void infer_release(const Configuration& node, Reading& reading) {
     for (const auto& [key, setting] : node.settings) {
         std::optional<KafkaVersion> version;
         if (key == "inter.broker.protocol.version") version = version_at(node[key]);
-        // A later release that keeps this protocol lacks the later protections. Kafka 4 ignores it.
+        // A newer release that is pinned to an older protocol does not get the newer protections.
+        // Kafka 4 ignores this setting.
         if (version && version < deployment.feature_version() && deployment.version &&
             deployment.version->major < 4) {
             deployment.metadata_version = version;
@@ -81,7 +82,7 @@ void infer_release(const Configuration& node, Reading& reading) {
     }
 }
 
-/// The servers that keep the metadata, as a node names them.
+/// The controllers or ZooKeeper servers that a node's configuration lists.
 struct NamedQuorum {
     const Written* setting = nullptr;
     bool is_zookeeper = false;
@@ -111,7 +112,7 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     for (const Configuration& each : configurations) {
         const NamedQuorum own = quorum_named_by(each, reading);
         if (!own.setting) continue;
-        // Only the list of voters must be complete in each node.
+        // Compare the sizes only for the list of voters, because the other lists may be incomplete.
         if (quorum.setting && (own.is_zookeeper != quorum.is_zookeeper ||
                                (own.size != quorum.size && own.setting->key.ends_with("voters") &&
                                 own.setting->key == quorum.setting->key))) {
@@ -159,7 +160,8 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
 
 void Configuration::put(Written setting, std::optional<Place> place) {
     section.places.erase(setting.key);
-    // An unknown key may be the rest of a broken line with a secret.
+    // Store places only for known keys. An unknown key may be part of a secret that was wrapped
+    // onto a new line.
     if (place && model::config::find_key(section.scope, setting.key)) {
         section.places.emplace(setting.key, std::move(*place));
     }
@@ -324,7 +326,8 @@ void ignore_variable(const std::string& name, const std::string& path, int line,
     } else if (name.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_") == name.npos) {
         reading.ignored_names["Variables that are not settings of Kafka"].insert(name);
     } else {
-        // Such a name may be the rest of a broken line with a secret.
+        // Report only the line number, because the name may be part of a secret that was wrapped
+        // onto a new line.
         reading.ignored_names["Lines of " + path + " without a setting of Kafka"].insert(
             std::to_string(line));
     }

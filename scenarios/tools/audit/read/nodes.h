@@ -11,9 +11,10 @@
 
 namespace assize::scenarios::audit {
 
-// The steps that the readers of clusters share.
+// Functions that are shared by the readers of cluster configurations.
 
-/// The settings of some equal nodes or of a topic, collected from the weakest to the strongest.
+/// The settings of a topic, or of several identical nodes. The settings are added in order of
+/// increasing precedence.
 struct Configuration {
     std::string path;
     int line = 0;
@@ -22,15 +23,16 @@ struct Configuration {
     std::int32_t nodes = 1;
     bool has_volume = true;
 
-    /// Replaces the setting and its place. Without a place, a change adds the key to the file.
+    /// Sets a setting and the place to edit it, and replaces any earlier value. If no place is
+    /// given, a change of the setting adds the key to the file.
     void put(Written setting, std::optional<Place> place = std::nullopt);
-    /// Puts settings that no file has, given like "a=1 b=2".
+    /// Sets settings that do not come from a file. `defaults` has the form "a=1 b=2".
     void put_defaults(std::string_view defaults);
-    /// Puts the entries of a map, or the properties in a text.
+    /// Sets all entries of a YAML map, or all properties in a YAML text.
     void put_all(const InputFile& file, const Yaml& node, Reading& reading);
-    /// Puts the properties of a file.
+    /// Sets all properties of a file.
     void put_all(const InputFile& file);
-    /// Returns an empty text if the key is not set.
+    /// Returns the value of a key, or an empty string if the key is not set.
     std::string operator[](std::string_view key) const;
 };
 
@@ -39,31 +41,33 @@ inline constexpr std::string_view kSampleSettings =
     "offsets.topic.replication.factor=1 transaction.state.log.replication.factor=1 "
     "transaction.state.log.min.isr=1";
 
-/// Adds the nodes, with their sections. Nodes without an id get a free one. Adds the controllers
-/// or ZooKeeper servers that the settings name, unless `reading` has such already.
-/// Refuses: a second cluster, no broker, an id that is used twice, different quorums.
+/// Adds the nodes and their sections. A node without an id gets an unused id. Also adds the
+/// controllers or ZooKeeper servers that the settings list, unless `reading` already has some.
+/// Reports an error if there is a second cluster, if there is no broker, if an id is used twice, or
+/// if the nodes list different quorums.
 void add_nodes(const std::vector<Configuration>& configurations, Reading& reading);
 
-/// Adds a topic with its section. It takes missing numbers from the first broker.
-/// `replicas_key` is the key of the replication factor in `declaration`.
+/// Adds a topic and its section. A missing partition count or replication factor is taken from the
+/// first broker. `replicas_key` is the key of the replication factor in `declaration`.
 void add_topic(const InputFile& file, const Yaml& declaration, const std::string& name,
                const std::string& replicas_key, Reading& reading);
 
-/// Puts the brokers into three racks in turn, and notes that because of `reason`.
+/// Assigns the brokers to three racks round-robin, and adds a note that gives `reason`.
 void assume_three_racks(std::string_view reason, const std::string& path, int line,
                         Reading& reading);
 
-/// Returns the release at the beginning of "3.7.1-debian". "3" is the last release of 3.x.
+/// Parses the release at the start of a text such as "3.7.1-debian". "3" means the last 3.x
+/// release.
 std::optional<KafkaVersion> version_at(std::string_view text);
 
-/// Returns "log.dirs" for "LOG_DIRS".
+/// Converts a variable name to a key, for example "LOG_DIRS" to "log.dirs".
 std::string key_of_variable(std::string_view name);
 
-/// Notes a variable of a broker's container that does not become a setting.
+/// Adds a note about an environment variable of a broker that does not become a Kafka setting.
 void ignore_variable(const std::string& name, const std::string& path, int line, Reading& reading);
 
-/// Gives the brokers the ids that the topics' replicas have. Adds brokers if their number was only
-/// assumed, and refuses too few otherwise.
+/// Gives the brokers the ids that appear in the topics' replica lists. If there are too few brokers
+/// and their number was only assumed, adds brokers. If the number was given, reports an error.
 void match_brokers_with_replicas(Reading& reading);
 
 }  // namespace assize::scenarios::audit

@@ -21,7 +21,7 @@ std::size_t skip_blanks(std::string_view line, std::size_t from = 0) {
     return std::min(line.find_first_not_of(" \t", from), line.size());
 }
 
-/// Returns the column of the key, or of the dash of an item.
+/// Returns the column of the node's key. For a list item, returns the column of its dash.
 std::size_t indentation_of(const InputFile& file, const Yaml& node) {
     return node.key.empty() ? skip_blanks(line_at(file, node.line))
                             : static_cast<std::size_t>(node.column);
@@ -49,7 +49,8 @@ std::string hanging(std::string_view text, std::size_t blanks) {
     return result;
 }
 
-/// Returns the text after the colon of a key that has `value` at `keys` below it.
+/// Returns the YAML text that follows the colon of a key, such that `value` is nested under the
+/// path `keys` below that key.
 std::string nested(std::span<const std::string> keys, const std::string& value) {
     if (keys.empty()) return value.starts_with('\n') ? hanging(value, 2) : " " + value;
     if (keys[0] == "|") return " |\n  " + value;
@@ -130,7 +131,8 @@ Place place_in(const InputFile& file, const Yaml& from, const std::vector<std::s
         const std::string blanks(skip_blanks(line_at(file, last)), ' ');
         return {{Edit::Kind::kInsert, blanks + value, file.path, last}};
     }
-    // Merged children come last. If there are no others, their anchor gets the new one.
+    // Insert after the last child that does not come from a merge key. If all children come from a
+    // merge key, insert into the anchor that they come from.
     const auto own = std::ranges::find_if(node->children, &Yaml::is_merged);
     const Yaml* sibling = node->children.empty()          ? nullptr
                           : own == node->children.begin() ? &node->children.back()

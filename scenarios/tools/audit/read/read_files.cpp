@@ -16,8 +16,8 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// A file has the first format that recognises it. The formats are read in this order too, but
-/// those of kClusterReaders before all others.
+/// The first reader that recognizes a file determines its format. The readers also run in this
+/// order, except that the readers in kClusterReaders run first.
 const std::array kReaders = {
     &kComposeReader,           &kStrimziReader,    &kSpringBootReader, &kHelmReader,
     &kTopicDescriptionsReader, &kLibrdkafkaReader, &kJavaClientReader, &kServerPropertiesReader,
@@ -27,9 +27,11 @@ const std::array kClusterReaders = {&kComposeReader, &kStrimziReader, &kHelmRead
 
 constexpr std::size_t kMostFileBytes = 64 << 20;
 constexpr std::size_t kMostYamlBytes = 8 << 20;
-constexpr std::size_t kMostPropertyLines = 10'000;  // Reading them takes quadratic time.
+/// The number of lines is limited, because parsing properties takes quadratic time.
+constexpr std::size_t kMostPropertyLines = 10'000;
 
-/// Stops after more than kMostFileBytes, since a device or a pipe may have no end.
+/// Reads a file. Stops once it has read more than kMostFileBytes, because a device or a pipe may
+/// never end.
 sim::Result<std::string, std::string> read_limited(const std::string& path) {
     auto file = TRY(open_input(path));
     std::string text;
@@ -42,7 +44,8 @@ sim::Result<std::string, std::string> read_limited(const std::string& path) {
 
 struct ParsedFile {
     InputFile file;
-    std::optional<FileError> syntax_error = std::nullopt;  // Of the syntax that it seems to have.
+    /// The error from parsing the file in the syntax that it appears to use.
+    std::optional<FileError> syntax_error = std::nullopt;
 };
 
 sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::string_view bytes) {
@@ -51,7 +54,8 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
     if (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
     ParsedFile parsed{.file = {.path = path}};
     std::string text;
-    std::ptrdiff_t more_colons = 0;  // Lines like "key: value", less those like "key=value".
+    // The number of lines like "key: value", minus the number of lines like "key=value".
+    std::ptrdiff_t more_colons = 0;
     while (!bytes.empty()) {
         if (parsed.file.lines.size() > kMostFileBytes / 32) {
             return sim::Failure(std::string("it has too many lines"));
@@ -60,7 +64,8 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         bytes.remove_prefix(line.size());
         bytes.remove_prefix(bytes.starts_with("\r\n") ? 2 : bytes.empty() ? 0 : 1);
         text.append(parsed.file.lines.emplace_back(line)) += '\n';
-        // Maven fills in "@project.name@", which is a variable too, but not YAML before that.
+        // Maven replaces placeholders such as "@project.name@" during the build. They are not valid
+        // YAML, so mark them as variables instead.
         if (const std::size_t at = line.find(": @"); at != line.npos) {
             text[text.size() - line.size() + at + 1] = '$';
         }
@@ -76,7 +81,7 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         std::erase_if(parsed.file.documents,
                       [](const Yaml& each) { return each.kind != Yaml::Kind::kMap; });
     }
-    // Nearly any text can be read as properties, but broken or nested YAML must not be.
+    // Almost any text parses as properties. Do not treat invalid or nested YAML as properties.
     const bool is_nested = std::ranges::any_of(parsed.file.documents, [](const Yaml& document) {
         return std::ranges::any_of(document.children,
                                    [](const Yaml& each) { return !each.children.empty(); });
@@ -125,7 +130,7 @@ void note_repeated_keys(const std::string& path, const Yaml& node, Reading& read
     for (const Yaml& child : node.children) note_repeated_keys(path, child, reading);
 }
 
-/// Keeps one topic of each name: the one that was read last.
+/// Removes duplicate topics. For each name, keeps the topic that was read last.
 void merge_topics(std::vector<Topic>& topics) {
     std::set<std::string> later;
     std::vector<Topic> kept;
@@ -193,7 +198,7 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
             continue;
         }
         for (const Yaml& each : parsed->file.documents) note_repeated_keys(path, each, reading);
-        // The documents of Spring Boot repeat keys on purpose.
+        // Do not warn about Spring Boot files, because their documents repeat keys on purpose.
         if (*reader != &kSpringBootReader && !parsed->file.properties.empty() &&
             parsed->file.documents.empty()) {
             for (const int line : overridden_lines(text)) reading.ignore_overridden(path, line);

@@ -10,11 +10,12 @@
 
 namespace assize::scenarios::audit {
 
-/// Recognises each file by its content, and returns the deployment that they describe together.
-/// They add to `start`, which a live cluster has given.
-/// Also reads the `.env` and `env_file` of a Compose file, but never the process's environment.
-/// Fails: a file cannot be read or has none of the formats; a value is invalid; a variable or a
-/// template decides a setting that matters; the files contradict each other. No error has a secret.
+/// Detects the format of each file from its content, and returns the deployment that the files
+/// describe together. The files are added to `start`, which can describe a live cluster. Also reads
+/// the `.env` and `env_file` of a Compose file, but never the environment of the process.
+/// Fails: a file cannot be read or has an unknown format, a value is invalid, an important setting
+/// depends on an unresolved variable or template, or the files contradict each other. Errors never
+/// contain secrets.
 sim::Result<Deployment, std::vector<FileError>> read_files(std::span<const std::string> paths,
                                                            Deployment start = {});
 
@@ -27,10 +28,10 @@ struct FileText {
 sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText> texts,
                                                            Deployment start = {});
 
-/// Returns the changes in the syntax of the files of `deployment`, to which they have not been
-/// applied. The edits are ordered by path and line, with the manual ones last. They do not overlap,
-/// and their lines are those of the unchanged files: apply them from the last to the first.
-/// Lines that already have the new text get no edit.
+/// Returns the edits that apply the changes to the files of `deployment`. `deployment` must not
+/// contain the changes yet. The edits are sorted by path and line, with manual edits last. They do
+/// not overlap. Their line numbers refer to the unchanged files, so apply the edits in reverse
+/// order. There is no edit for lines that already have the new text.
 std::vector<Edit> edits_of(std::span<const Change> changes, const Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

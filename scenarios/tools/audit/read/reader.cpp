@@ -23,9 +23,11 @@ void add_note_once(std::vector<Note>& notes, Note note) {
     }
 }
 
-/// Returns the first node of a tree whose key or text names a setting of replication, or null.
+/// Returns the first node in a YAML tree whose key or text mentions a replication setting. Returns
+/// null if there is no such node.
 const Yaml* replication_setting_in(const Yaml& node) {
-    // These parts of Strimzi's resources have settings of their own, or copies of the others.
+    // Skip these parts of Strimzi resources. They contain unrelated settings, or copies of settings
+    // that appear elsewhere.
     if (node.key == "cruiseControl" || node.key == "metadata") return nullptr;
     if (names_replication(node.key) || names_replication(node.text)) return &node;
     for (const Yaml& child : node.children) {
@@ -61,7 +63,7 @@ void note_unknown_key(Reading& reading, model::config::Scope scope, const Writte
         }
     }
     const std::string unknown = "Keys that Assize does not know";
-    // The search for a similar key is slow.
+    // The search for a similar key is slow, so skip it if there are many unknown keys.
     const bool are_many =
         reading.ignored_names.contains(unknown) && reading.ignored_names[unknown].size() > 200;
     const auto nearest = are_many ? std::nullopt : model::config::nearest_key(scope, key);
@@ -130,7 +132,7 @@ void Reading::set(model::config::Scope scope, const Written& setting,
         return;
     }
     if (!facts) return note_unknown_key(*this, scope, setting);
-    // Free text can hold a secret, so only that which the simulation needs is kept.
+    // A free-text value can contain a secret, so keep it only if the simulation needs it.
     const bool is_text = facts->type == KeyType::kString || facts->type == KeyType::kList ||
                          facts->type == KeyType::kClass;
     if (is_text && facts->documentation.empty()) {
@@ -191,7 +193,7 @@ std::string unresolved_in(std::string_view value) {
     for (const auto& [opening, closing] : kBrackets) {
         const std::size_t begin = value.find_first_of(kLetters, value.find(opening));
         if (begin == value.npos) continue;
-        // Only the first word is shown: a default value after it may be a secret.
+        // Show only the variable's name, because a default value after the name may be a secret.
         const std::size_t size = value.find_first_not_of(kLetters, begin) - begin;
         return fmt::format("{}{}{}", opening, value.substr(begin, size), closing);
     }

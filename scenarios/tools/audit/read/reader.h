@@ -14,62 +14,67 @@
 
 namespace assize::scenarios::audit {
 
-/// A text file, parsed in each syntax that it has.
+/// A text file, parsed in every syntax in which it is valid.
 struct InputFile {
     std::string path;
-    std::vector<std::string> lines = {};                // Without their endings.
-    std::vector<Yaml> documents = {};                   // Empty unless it is YAML with maps.
-    std::vector<BrokerFile::Property> properties = {};  // Empty unless it can be read so.
-    std::size_t source = 0;                             // Index in Deployment::sources.
+    std::vector<std::string> lines = {};  // The lines, without line endings.
+    std::vector<Yaml> documents = {};     // Empty unless the file is YAML that contains maps.
+    /// Empty unless the file is a valid properties file.
+    std::vector<BrokerFile::Property> properties = {};
+    std::size_t source = 0;  // Index in Deployment::sources.
 };
 
-/// A setting as a file has it. Its value may be a secret.
+/// A setting as it is written in a file. Its value may be a secret.
 struct Written {
-    std::string key;  // Kafka's.
+    std::string key;  // Kafka's name of the key.
     std::string value;
     std::string path;
     int line;
 };
 
-/// The result of the readers so far.
+/// Everything that the readers have collected so far.
 struct Reading {
     Deployment deployment = {};
     std::vector<FileError> errors = {};
-    /// Names of keys or variables, by the sentence that introduces them in one note about all.
+    /// The names of ignored keys and variables. Each map entry becomes one note, and the map key is
+    /// the sentence that introduces the list of names.
     std::map<std::string, std::set<std::string>> ignored_names = {};
     std::set<std::string> defaulted_variables = {};
 
     void refuse(const std::string& path, int line, std::string message);
-    /// Both add a note, unless there is one with the same text.
+    /// assume() and ignore() add a note, unless a note with the same text already exists.
     void assume(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
     void ignore(Note::Weight weight, std::string text, const std::string& path = {}, int line = 0);
 
-    /// Lists the keys of a map that a reader does not use, and rejects one that contains settings
-    /// of replication. `read` has the paths that it uses, such as "spec.roles spec.storage.type".
-    /// `prefix` is the path of `map` with a final dot, or empty.
+    /// Adds notes about the keys of a YAML map that a reader does not use. Reports an error if an
+    /// unused key contains replication settings. `read` lists the paths that the reader uses, such
+    /// as "spec.roles spec.storage.type". `prefix` is either empty or the path of `map` followed by
+    /// a dot.
     void ignore_unread(const InputFile& file, const Yaml& map, std::string_view read,
                        const std::string& prefix = {});
-    /// Notes that a later line with the same key takes the place of a line.
+    /// Adds a note that a line is overridden by a later line with the same key.
     void ignore_overridden(const std::string& path, int line);
 
-    /// Adds a setting to `config` in its canonical form. Drops secrets and the keys of listeners
-    /// and security. Notes unknown keys, with a similar one. Refuses invalid values. An unresolved
-    /// variable or template is refused if the key decides about loss, and is noted otherwise.
+    /// Adds a setting to `config` in its canonical form. Drops secrets, listener keys and security
+    /// keys. For an unknown key, adds a note that suggests a similar key. Reports an error for an
+    /// invalid value. An unresolved variable or template is an error if the key affects data loss,
+    /// and otherwise causes only a note.
     void set(model::config::Scope scope, const Written& setting, model::config::Settings& config);
-    /// Returns a number from `least` to 100 000. Refuses other values, and returns `least` then.
+    /// Parses a number from `least` to 100 000. For any other value, reports an error and returns
+    /// `least`.
     std::int32_t count(const Written& setting, std::int32_t least);
 };
 
-/// A format of files.
+/// The reader for one file format.
 struct Reader {
     Format format;
-    std::string_view name;  // For the list in an error.
+    std::string_view name;  // The name shown in error messages that list the formats.
     bool (*recognises)(const InputFile& file);
-    /// Reads all files of the format, in the order of the command line. There is at least one.
+    /// Reads all files of this format, in command-line order. `files` is never empty.
     void (*read)(const std::vector<InputFile>& files, Reading& reading);
 };
 
-// The rows of the table in read_files.cpp.
+// The readers that are listed in kReaders in read_files.cpp.
 extern const Reader kComposeReader;
 extern const Reader kStrimziReader;
 extern const Reader kHelmReader;
@@ -82,29 +87,29 @@ extern const Reader kJavaClientReader;
 /// Turns `ignored_names` and `defaulted_variables` into notes. Called after the last reader.
 void add_listed_notes(Reading& reading);
 
-/// Reads a file that `from` names, relative to its folder. Returns none unless it is a regular
-/// file with text. Adds it to Deployment::side_files.
+/// Reads a file that `from` refers to, and adds it to Deployment::side_files. `name` is relative to
+/// the folder of `from`. Returns std::nullopt unless the file is a regular text file.
 std::optional<InputFile> read_beside(const InputFile& from, const std::string& name,
                                      Reading& reading);
 
-/// Returns true if the key decides whether records can be lost.
+/// Returns true if the key affects whether records can be lost.
 bool decides_loss(std::string_view key);
 
-/// Returns true if the text names the replication factor, the minimum ISR or unclean elections, in
-/// any usual spelling except as a command-line option.
+/// Returns true if the text mentions the replication factor, the minimum ISR or unclean elections.
+/// All usual spellings match, except command-line options.
 bool names_replication(std::string_view text);
 
 inline constexpr std::string_view kVariableLetters =
     "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_";
 
-/// Returns true if the text contains one of the words, which blanks separate.
+/// Returns true if the text contains any of the space-separated `words`.
 bool has_any_part(std::string_view text, std::string_view words);
 
-/// Returns the name of the first variable or template in a value, such as "${RF}". Empty if it has
-/// none.
+/// Returns the first variable or template in a value, such as "${RF}". Returns an empty string if
+/// the value contains neither.
 std::string unresolved_in(std::string_view value);
 
-/// Returns the parts between the separators, trimmed, without the empty ones.
+/// Splits the text at the separator, trims the parts, and drops empty parts.
 std::vector<std::string> parts_of(std::string_view text, char separator);
 
 }  // namespace assize::scenarios::audit

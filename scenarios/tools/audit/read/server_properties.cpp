@@ -16,21 +16,23 @@ bool is_server_properties(const InputFile& file) {
     const auto has = [&](std::string_view key) {
         return std::ranges::count(file.properties, key, &BrokerFile::Property::key) > 0;
     };
-    // Kafka Connect, MirrorMaker and old consumers have some keys of a broker too.
+    // Exclude the files of Kafka Connect, MirrorMaker and old consumers, which share some broker
+    // keys.
     if (has("bootstrap.servers") || has("group.id") || has("clusters")) return false;
     return has("broker.id") || has("process.roles") || has("zookeeper.connect") ||
            has("log.dirs") || has("default.replication.factor") || has("min.insync.replicas") ||
            has("offsets.topic.replication.factor") || has("controller.quorum.voters");
 }
 
-/// Adds brokers like the first one, until the topics have room for their replicas.
+/// Adds copies of the first broker until there are enough brokers for the replication factors.
 void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& reading) {
     std::vector<Node>& nodes = reading.deployment.nodes;
     Node added = *std::ranges::find_if(nodes, &Node::is_broker);
     added.roles = ProcessRoles::kBroker;
     const auto voters =
         reading.deployment.zookeepers + std::ranges::count_if(nodes, &Node::is_controller);
-    // Nobody runs several voters for a single broker, and Kafka's default needs three brokers.
+    // Assume three brokers if the default replication factor of the offsets topic requires them, or
+    // if there are several voters. Nobody runs several voters for a single broker.
     const bool has_default = !added.config.contains("offsets.topic.replication.factor");
     std::int64_t wanted = has_default || (files == 1 && voters > 1) ? 3 : 1;
     for (const auto& [key, value] : added.config) {

@@ -1,4 +1,4 @@
-// Spring Boot's application.yml and application.properties.
+// Reads Spring Boot's application.yml and application.properties.
 // Source: KafkaProperties of Spring Boot 3, and its chapter "Externalized Configuration".
 
 #include <fmt/format.h>
@@ -21,7 +21,7 @@ namespace {
 
 using model::config::Scope;
 
-// The properties of `spring.kafka.producer` and `.consumer` that stand for a key of Kafka.
+// Maps the properties under `spring.kafka.producer` and `spring.kafka.consumer` to Kafka's keys.
 constexpr std::pair<std::string_view, std::string_view> kSpringProperties[] = {
     {"acks", "acks"},
     {"batch-size", "batch.size"},
@@ -48,28 +48,30 @@ constexpr std::pair<std::string_view, std::int64_t> kSpringUnits[] = {
     {"b", 1},  {"kb", 1 << 10}, {"mb", 1 << 20}, {"gb", 1 << 30},
 };
 
-// Relaxed binding: "Group_ID" and "groupId" are "group-id".
+// Normalizes a name for Spring's relaxed binding, in which "Group_ID", "groupId" and "group-id" are
+// all equal.
 std::string relaxed_name(std::string_view name) {
     std::string relaxed = model::config::lowered(name);
     std::erase_if(relaxed, [](char each) { return each == '-' || each == '_'; });
     return relaxed;
 }
 
-// "a[b.c]" and "a.[b.c]" are "a.b.c".
+// Appends a name to its parent and removes brackets. Both "a[b.c]" and "a.[b.c]" become "a.b.c".
 std::string joined_name(const std::string& parent, std::string name) {
     std::ranges::replace(name, '[', '.');
     std::erase(name, ']');
     return fmt::format("{}", fmt::join(parts_of(parent + "." + name, '.'), "."));
 }
 
-// A document of YAML, or the properties between two lines "#---". Keys are Spring's names.
+// One YAML document, or the properties between two "#---" lines. The keys are Spring's names.
 struct SpringDocument {
     const InputFile* file;
     std::vector<ClientSetting> settings = {};
-    std::map<std::string, const Yaml*> maps = {};  // By relaxed name. Empty for properties.
-    int last_line = 0;                             // Of properties.
+    /// The YAML maps by their relaxed_name(). Empty for a properties file.
+    std::map<std::string, const Yaml*> maps = {};
+    int last_line = 0;  // The document's last line. Used only for a properties file.
 
-    // Returns the values of a property that is a list, or has commas.
+    // Returns the values of a property that is a YAML list or a comma-separated list.
     std::vector<std::string> list(std::string_view name) const {
         std::string values;
         for (const auto& each : settings) {
@@ -84,7 +86,8 @@ struct SpringDocument {
         });
     }
 
-    // Returns the place that adds a property, below the deepest map that the document has for it.
+    // Returns the place that adds a property. In YAML, the property goes below the deepest of its
+    // parent maps that already exists.
     Place place_for(const std::string& name) const {
         if (maps.empty()) return {{Edit::Kind::kInsert, name + "={value}", file->path, last_line}};
         for (auto dot = name.rfind('.'); dot != name.npos; dot = name.rfind('.', dot - 1)) {
@@ -112,7 +115,7 @@ std::vector<SpringDocument> spring_documents_of(const InputFile& file) {
         }
         return documents;
     }
-    if (file.properties.empty()) return documents;  // It is empty, or has another format.
+    if (file.properties.empty()) return documents;  // The file is empty or has another format.
     std::string text;
     for (int line = 1, begin = 0; line <= std::ssize(file.lines); ++line) {
         const std::string& each = file.lines[static_cast<std::size_t>(line - 1)];
@@ -133,14 +136,15 @@ std::vector<SpringDocument> spring_documents_of(const InputFile& file) {
     return documents;
 }
 
-// Returns "prod" for application-prod.yml, and nothing for other names.
+// Returns "prod" for application-prod.yml. Returns an empty string if the name has no profile.
 std::string profile_in_name(const InputFile& file) {
     constexpr std::string_view kPrefix = "application-";
     const std::string stem = std::filesystem::path(file.path).stem();
     return stem.starts_with(kPrefix) ? stem.substr(kPrefix.size()) : "";
 }
 
-// Departs: the parentheses of an expression are not read; & binds more tightly than |.
+// Returns true if a Spring profile expression matches the active profiles.
+// Departs: parentheses are ignored, and & binds more tightly than |.
 bool matches_profiles(const std::string& expression, const std::set<std::string>& active) {
     return std::ranges::any_of(parts_of(expression, '|'), [&](const std::string& alternative) {
         return std::ranges::all_of(parts_of(alternative, '&'), [&](std::string name) {
@@ -209,7 +213,7 @@ public:
     }
 
 private:
-    // Lists the properties about Kafka that add() does not look at.
+    // Adds notes about the Kafka-related properties that add() does not read.
     void note_unread() {
         for (const SpringDocument& document : documents_) {
             for (const auto& [own, place] : document.settings) {
@@ -232,7 +236,7 @@ private:
         }
     }
 
-    // Returns true if the other kind of client lacks a key that this one has.
+    // Returns true if only this kind of client (producer or consumer) has the key.
     static bool is_only_of(Scope scope, const std::string& key) {
         const Scope other = scope == Scope::kProducer ? Scope::kConsumer : Scope::kProducer;
         return model::config::find_key(scope, key) && !model::config::find_key(other, key);
@@ -245,7 +249,8 @@ private:
         return parts_of(profile_in_name(*document.file), ',');
     }
 
-    // The user names the file of a profile in order to have it read, unless another one is active.
+    // Returns the active profiles. If the user passes the file of a profile, this profile counts as
+    // active, unless the configuration activates another profile.
     std::set<std::string> active_profiles(const std::vector<const InputFile*>& files) const {
         std::set<std::string> active, named;
         for (const SpringDocument& document : documents_) {
@@ -265,10 +270,11 @@ private:
         return std::ranges::any_of(documents_, [&](const auto& each) { return each.has(prefix); });
     }
 
-    // Replaces each "${name:default}" by that property or its default, as far as possible. Also
-    // returns the last name whose default was taken.
+    // Replaces each "${name:default}" with the value of the property or with the default, as far as
+    // possible. The second result is the last name whose default was used.
     std::pair<std::string, std::string> resolved(std::string text) const {
-        constexpr int kReplacementsMost = 32;  // Properties can refer to each other in a cycle.
+        // The limit is needed because properties can refer to each other in a cycle.
+        constexpr int kReplacementsMost = 32;
         std::string defaulted;
         for (int round = 0; round < kReplacementsMost; ++round) {
             const std::size_t begin = text.find("${");
@@ -292,7 +298,7 @@ private:
         return {text, defaulted};
     }
 
-    // Converts Spring's durations, sizes and names of enumerators.
+    // Converts Spring's durations, sizes and enum names to Kafka's notation.
     static std::string value_for_kafka(std::string_view key, const std::string& value) {
         std::string low = model::config::lowered(value);
         if (key.ends_with(".id") || !unresolved_in(value).empty()) return value;
@@ -309,7 +315,7 @@ private:
         return low;
     }
 
-    // Returns the settings below a prefix, with the rest of each name as the key.
+    // Returns the settings whose names start with `prefix`, and removes the prefix from their keys.
     std::vector<ClientSetting> below(const std::string& prefix) const {
         std::vector<ClientSetting> found;
         const auto depth = std::ranges::count(prefix, '.');
@@ -325,7 +331,8 @@ private:
         return found;
     }
 
-    // Returns Kafka's key for a property of a producer or a consumer. Notes one that Spring lacks.
+    // Returns Kafka's key for a Spring property of a producer or a consumer. Adds a note if Spring
+    // has no such property.
     std::optional<std::string> key_of(Scope scope, const std::string& prefix, const Written& own) {
         const std::string name = relaxed_name(own.key);
         for (const auto& [spring, key] : kSpringProperties) {
@@ -352,7 +359,7 @@ private:
         Section section{.scope = scope,
                         .for_other_keys = last.place_for(prefix + "properties.{key}")};
         for (const auto& [name, key] : kSpringProperties) {
-            // Only Spring Boot 3.4 and later has max-poll-interval.
+            // Do not propose max-poll-interval, because it requires Spring Boot 3.4 or later.
             if (key == "max.poll.interval.ms") continue;
             section.places.emplace(key, last.place_for(prefix + std::string(name)));
         }
@@ -387,7 +394,7 @@ private:
         add_client(last.file->source, settings, std::move(section), reading_);
     }
 
-    // Returns true unless the key is an id, or one of addresses or security.
+    // Returns false for ids, addresses and security settings, and true for all other keys.
     static bool affects_delivery(const std::string& key) {
         const auto begins = [&](const char* each) { return key.starts_with(each); };
         return !key.ends_with(".id") && !begins("sasl.") && !begins("ssl.") &&
@@ -396,8 +403,9 @@ private:
 
     Reading& reading_;
     std::string path_;
-    std::vector<SpringDocument> documents_;  // The active ones; a later one overrides.
-    std::string inactive_;                   // The note on the last inactive profile.
+    /// The active documents. A later document overrides an earlier document.
+    std::vector<SpringDocument> documents_;
+    std::string inactive_;  // The note about the last profile that is not active.
 };
 
 bool is_spring_file(const InputFile& file) {
@@ -407,7 +415,8 @@ bool is_spring_file(const InputFile& file) {
     });
 }
 
-// The files application* of a folder are one application, and each other file is one.
+// All files named application* in one folder form one application. Every other file is a separate
+// application.
 void read_spring_files(const std::vector<InputFile>& files, Reading& reading) {
     std::map<std::string, std::vector<const InputFile*>> applications;
     for (const InputFile& file : files) {

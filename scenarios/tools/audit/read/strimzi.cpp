@@ -15,7 +15,7 @@ struct StrimziResource {
     const Yaml& root;
 };
 
-/// Returns those of a kind, or of all kinds if it is empty.
+/// Returns the Strimzi resources of the given kind, or all Strimzi resources if `kind` is empty.
 std::vector<StrimziResource> strimzi_resources(std::span<const InputFile> files,
                                                std::string_view kind) {
     std::vector<StrimziResource> found;
@@ -36,7 +36,8 @@ bool is_strimzi(const InputFile& file) {
     return !strimzi_resources({&file, 1}, "").empty();
 }
 
-/// Returns true if all volumes of `spec` are persistent, and adds the places that make them so.
+/// Returns true if all volumes of `spec` are persistent. For each other volume, adds the place to
+/// edit in order to make it persistent.
 bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& section,
                           Reading& reading) {
     const Yaml& storage = spec["storage"];
@@ -66,7 +67,7 @@ bool read_strimzi_storage(const InputFile& file, const Yaml& spec, Section& sect
     return is_persistent;
 }
 
-/// Reads the number and the storage of the nodes of a pool, of `kafka` or of `zookeeper`.
+/// Reads the node count and the storage of a node pool, or of the `kafka` or `zookeeper` section.
 Configuration read_strimzi_pool(Configuration pool, const InputFile& file, const Yaml& spec,
                                 Reading& reading) {
     pool.path = file.path;
@@ -78,7 +79,8 @@ Configuration read_strimzi_pool(Configuration pool, const InputFile& file, const
     return pool;
 }
 
-/// Makes changes of `key` scale a pool with `role`: one with no other role, if there is one.
+/// Chooses the node pool that is resized when `key` changes. The pool must have `role`. A pool that
+/// has only this role is preferred.
 void place_pool_size(const char* key, std::string_view role, std::vector<Configuration>& pools,
                      const std::vector<Place>& sizes) {
     std::optional<std::size_t> chosen;
@@ -103,7 +105,8 @@ bool is_of_cluster(const StrimziResource& resource, const std::string& cluster, 
     return false;
 }
 
-/// Returns the release in a field of `spec.kafka`, or else in the field of `status`.
+/// Returns the release in the field `in_spec` of `spec.kafka`. If that field is missing, uses the
+/// field `in_status` of `status`.
 std::optional<KafkaVersion> strimzi_version(const StrimziResource& cluster, const char* in_spec,
                                             const char* in_status, Reading& reading) {
     const Yaml& own = cluster.root["spec"]["kafka"][in_spec];

@@ -1,4 +1,4 @@
-// The output of `kafka-topics --describe`. Source: TopicCommand, of Kafka 0.8 to 4.x.
+// Reads the output of `kafka-topics --describe`. Source: TopicCommand in Kafka 0.8 to 4.x.
 
 #include <fmt/format.h>
 
@@ -14,7 +14,8 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-// Returns the word after a label. Releases differ in their blanks, and terminals replace tabs.
+// Returns the word after a label. Accepts any whitespace, because the spacing differs between
+// releases, and terminals replace tabs with spaces.
 std::optional<std::string> described_field(std::string_view line, std::string_view label) {
     const std::size_t at = line.find(label);
     if (at == line.npos) return std::nullopt;
@@ -52,7 +53,8 @@ public:
     }
 
 private:
-    /// Prompts and warnings do no harm, but a wrapped line or an error hides topics or settings.
+    /// Skips a line that describes no topic. Prompts and warnings are harmless. A wrapped line or
+    /// an error message is rejected, because topics or settings could be missing.
     void skip(const std::string& line) {
         if (model::config::trimmed(line).empty()) return;
         const bool is_command = has_any_part(line, "kafka-topics");
@@ -70,7 +72,7 @@ private:
     }
 
     void begin_topic(std::string line) {
-        // A blank would end the list of settings.
+        // Remove the spaces after commas, because a space would end the list of settings.
         for (std::size_t at; (at = line.find(", ")) != line.npos;) line.erase(at + 1, 1);
         end_topic();
         topic_line_ = line_;
@@ -84,7 +86,8 @@ private:
                 configs.push_back(
                     {part.substr(0, equals), part.substr(equals + 1), file_.path, line_});
             } else if (!configs.empty()) {
-                configs.back().value += "," + part;  // cleanup.policy=compact,delete
+                // The comma belongs to the value, as in cleanup.policy=compact,delete.
+                configs.back().value += "," + part;
             }
         }
         for (const Written& each : configs) {
@@ -100,7 +103,8 @@ private:
         const auto ids = [&](const char* label) {
             return parts_of(described_field(line, label).value_or(""), ',');
         };
-        // A reassignment lists the old replicas and the new ones. Observers are never in the ISR.
+        // During a reassignment, the list has both the old and the new replicas. Drop the replicas
+        // that are being removed. Also drop observers, which are never in the ISR.
         std::vector<std::string> listed = ids("Replicas:");
         for (const char* label : {"Removing Replicas:", "Observers:"}) {
             for (const std::string& id : ids(label)) std::erase(listed, id);
@@ -114,13 +118,14 @@ private:
         if (replicas.empty() || replicas.size() != listed.size()) {
             reading_.refuse(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
         }
-        // During a reassignment, the ReplicationFactor counts the replicas that leave.
+        // During a reassignment, ReplicationFactor also counts the replicas that are being removed.
         topic_->replication_factor = static_cast<std::int16_t>(
             std::min<std::ptrdiff_t>(topic_->replication_factor, std::ssize(replicas)));
         lagging_ += ids("Isr:").size() < replicas.size();
     }
 
-    // With --topics-with-overrides, no partitions are listed.
+    // Adds the current topic. It may have no partitions, because --topics-with-overrides omits
+    // them.
     void end_topic() {
         if (!topic_) return;
         const auto& assignment = topic_->assignment;

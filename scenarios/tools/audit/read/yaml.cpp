@@ -14,13 +14,14 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Makes the trees from the parser's events. Stops the parser by its own kind of exception.
+/// Builds YAML trees from the parser's events. To stop the parser, it throws the exception type
+/// that the parser itself uses.
 class YamlBuilder : public YAML::EventHandler {
 public:
     std::vector<Yaml> take_documents() { return std::move(open_.front().node.children); }
 
     void OnDocumentStart(const YAML::Mark& mark) override {
-        // At a stray comma, the parser begins documents without end.
+        // At a stray comma, the parser would start new documents at the same position forever.
         if (mark.pos == std::exchange(start_, mark.pos)) stop(mark, "unexpected character");
         anchors_.clear();
     }
@@ -51,7 +52,7 @@ private:
     static constexpr std::size_t kMostBytes = 100'000'000;
 
     struct Open {
-        Yaml node;  // The children of a map are its keys and values in turn.
+        Yaml node;  // The children of an open map alternate between keys and values.
         YAML::Mark mark;
         YAML::anchor_t anchor;
         bool is_flow;
@@ -78,7 +79,7 @@ private:
         node.line = mark.line + 1;
         node.column = mark.column;
         node.is_in_flow = open_.back().is_flow;
-        // An empty item is left out, since the parser gives it the position of the next one.
+        // Skip an empty list item, because the parser gives it the position of the next item.
         Yaml& parent = open_.back().node;
         if (node || parent.kind == Yaml::Kind::kMap) parent.children.push_back(std::move(node));
     }
@@ -126,7 +127,8 @@ private:
         return map;
     }
 
-    std::vector<Open> open_ = std::vector<Open>(1);  // The first is the list of documents.
+    /// The nodes that are still open. The first entry is the list of documents.
+    std::vector<Open> open_ = std::vector<Open>(1);
     std::map<YAML::anchor_t, Yaml> anchors_;
     std::size_t bytes_ = 0;
     int start_ = -1;  // The position of the current document.
@@ -156,7 +158,7 @@ sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
         while (parser.HandleNextDocument(builder)) {
         }
     } catch (const YAML::Exception& error) {
-        // After a colon, the parser's messages quote the file.
+        // Cut the parser's message at its colon, because the rest quotes the file.
         return sim::Failure(FileError{path, error.mark.line + 1, error.mark.column + 1,
                                       "invalid YAML: " + error.msg.substr(0, error.msg.find(':'))});
     }

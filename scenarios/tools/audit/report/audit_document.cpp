@@ -16,7 +16,8 @@ namespace {
 using reports::Document;
 using reports::Tone;
 
-constexpr std::size_t kSourcesShown = 4;  // More files are listed among the details.
+/// If there are more input files, they are listed in the details section.
+constexpr std::size_t kSourcesShown = 4;
 
 void add_audit_input(Document& document, const AuditResult& result, std::size_t sources_most) {
     std::vector<std::string> sources;
@@ -60,7 +61,7 @@ void add_audit_notes(Document& document, const AuditResult& result) {
     add_audit_input(document, result, deployment.sources.size());
 }
 
-/// Adds the sections below the answer.
+/// Adds the sections that follow the overall result.
 class AuditSections {
 public:
     AuditSections(Document& document, const AuditResult& result, const ExampleFiles& files)
@@ -204,10 +205,12 @@ private:
         document_.links(links);
     }
 
-    /// Leaves no edit out, because a part of the edits may give a cluster that was never tried.
+    /// Shows every edit, because applying only some edits could give a cluster that was never
+    /// tested.
     void add_edits(const std::vector<Edit>& edits) {
         for (const auto& [instruction, text] : wording::edit_texts(edits)) {
-            // A manual edit is a sentence, or a command that begins in lower case.
+            // A manual edit is either a sentence or a command. A command starts with a lowercase
+            // letter.
             if (instruction.empty() && std::isupper(static_cast<unsigned char>(text[0])) &&
                 text.find('\n') == text.npos) {
                 document_.paragraph(text + ".");
@@ -232,7 +235,8 @@ private:
             fmt::format("This happened in {} of {} of {}.{}", cell.runs,
                         reports::count_of(place.row->runs, "run"), place.row->fault,
                         cell.cause.empty() ? "" : " In this example, " + cell.cause + "."));
-        // A picture in an <img> has ids of its own, and runs no script.
+        // Embed the picture in an <img>, where its ids cannot clash with the page and no script can
+        // run.
         if (const auto svg = files_.pictures.find(cell.timeline); svg != files_.pictures.end())
             document_.pictures({{"", "data:image/svg+xml," + as_url(svg->second)}});
         Document::Row links{{title_of(advice), "#" + id_of(advice)}};

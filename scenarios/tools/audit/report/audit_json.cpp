@@ -8,7 +8,7 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// The members are documented in docs/audit.md.
+/// Converts an audit result to JSON. The JSON members are documented in docs/audit.md.
 struct AuditJson {
     using Json = nlohmann::ordered_json;
 
@@ -18,7 +18,7 @@ struct AuditJson {
         return static_cast<double>(cell.longest.nanoseconds() / 1'000'000) / 1000;
     }
 
-    /// Returns the name of an enumerator, given the names of all in their order.
+    /// Returns the name of an enumerator. `names` lists all names in declaration order.
     template <class Enum>
     static Json name_of(Enum value, std::initializer_list<const char*> names) {
         return names.begin()[static_cast<std::size_t>(value)];

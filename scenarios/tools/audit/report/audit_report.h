@@ -11,34 +11,36 @@
 
 namespace assize::scenarios::audit {
 
-// The result of an audit, for people and for programs. These functions decide nothing and read no
-// file.
+// Functions that format the result of an audit for people and for programs. They make no decisions
+// and read no files.
 
-/// Returns the harms of a list such as "lost,duplicated,write-outage"; "any" stands for all.
-/// Fails: a sentence with the unknown name and the known ones.
+/// Parses a list of impacts such as "lost,duplicated,write-outage". "any" means all impacts.
+/// Fails: a name is unknown. The error message gives this name and lists the valid names.
 sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names);
 /// Returns true if a run of `row` had one of `harms`.
 bool has_harm(const Row& row, const std::set<Harm>& harms);
 /// Returns true if a run of `row` could have had one of `harms` in records that were not checked.
 bool may_have_harm(const Row& row, const std::set<Harm>& harms);
 
-/// The files of the examples, which only audit.html shows.
+/// The files of the example runs. Only audit.html shows them.
 struct ExampleFiles {
     std::map<std::string, std::string> pictures = {};  // SVG documents, by Cell::timeline.
-    std::string folder = {};  // The audit's folder, as in the cells' paths. Links start there.
+    /// The audit's folder, as it appears in the cells' paths. Links are relative to this folder.
+    std::string folder = {};
 };
 
-/// Returns the answer, the input, the table, the fixes, the bugs, and the assumptions. The main
-/// sections have all edits, which can be applied together, and each note that can change the
-/// answer. The last section has the command that repeats the audit.
+/// Returns the report: the overall result, the input, the table, the fixes, the bugs and the
+/// assumptions. The main sections contain every note that can change the result, and all edits. The
+/// edits can be applied together. The last section has the command that repeats the audit.
 reports::Document audit_document(const AuditResult& result, const ExampleFiles& files = {});
-/// Returns only the input and the assumptions, below a result line. Needs no runs.
+/// Returns a report that has only a result line, the input and the assumptions. It needs no runs.
 reports::Document input_document(const AuditResult& result, std::string sentence);
 
 /// Returns audit.json. `git` is the revision of the program.
 std::string audit_json(const AuditResult& result, const std::string& git);
-/// Returns a JUnit file with a test case for each row, which fails if it has one of `fail_on`,
-/// and is an error if that is not known. An audit that has not completed has one more error.
+/// Returns a JUnit file with one test case for each row. A test case fails if the row has an impact
+/// in `fail_on`, and is an error if this could not be determined. An incomplete audit gets one
+/// additional error.
 std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on,
                         const std::string& git);
 

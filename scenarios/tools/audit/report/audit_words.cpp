@@ -24,7 +24,8 @@ namespace {
 
 using Texts = std::vector<std::string>;
 
-/// Returns " of 14 topics". Internal topics are named only if no other topic is harmed.
+/// Returns a text such as " of 14 topics". Internal topics are named only if no other topic is
+/// affected.
 std::string of_topics(const AuditResult& result, const Cell& cell) {
     Texts own, internal, parts;
     bool has_defaults = false;
@@ -36,7 +37,7 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
     if (own.size() > 1) parts.push_back(count_of(std::ssize(own), "topic"));
-    // Without any listed topic, the default settings stand for all topics.
+    // If the inputs list no topics, the topics with default settings represent all topics.
     const auto is_listed = [](const TopicGroup& each) {
         return !each.is_internal && !each.names.empty();
     };
@@ -46,8 +47,8 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     return parts.empty() ? "" : " of " + listed(parts, 3);
 }
 
-/// Returns " (7 topics in total)", if all rows together do the harm of a cell to more than its
-/// topics.
+/// Returns a text such as " (7 topics in total)" if all faults together cause this impact on more
+/// topics than the cell's own fault does.
 std::string topics_in_all(const AuditResult& result, Place place) {
     std::int64_t own = 0, all = 0;
     for (std::size_t index = 0; index < result.groups.size(); ++index) {
@@ -62,7 +63,7 @@ std::string topics_in_all(const AuditResult& result, Place place) {
     return all > own ? " (" + count_of(all, "topic") + " in total)" : "";
 }
 
-/// Returns the harmed cells, the most urgent first.
+/// Returns the cells that have an impact, most urgent first.
 std::vector<Place> harmed_places(const AuditResult& result) {
     std::vector<Place> places;
     for (const Harm harm : kAllHarms) {
@@ -74,7 +75,8 @@ std::vector<Place> harmed_places(const AuditResult& result) {
     return places;
 }
 
-/// Returns the sentences on the harm that the answer does not name. A loss is never left out.
+/// Returns sentences about the impacts that the result line does not mention. Data loss is always
+/// mentioned.
 Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
     const Place first = places.front();
     std::map<Harm, Texts> faults;
@@ -93,7 +95,7 @@ Texts other_harm(const AuditResult& result, const std::vector<Place>& places) {
     return sentences;
 }
 
-/// Returns true if two edits of different fixes cannot simply both be made.
+/// Returns true if two edits of different fixes conflict, so that they cannot both be applied.
 bool edits_collide(const Edit& a, const Edit& b) {
     if (a.kind == Edit::Kind::kManual || a.kind != b.kind || a.path != b.path || a.line != b.line) {
         return false;
@@ -265,7 +267,8 @@ std::vector<Advice> advice_of(const AuditResult& result) {
         Advice own{0, "No fix was found in time; try a larger --budget"};
         if (cell.fix) {
             own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
-            // Later cells of the same fix are no more common than its first one.
+            // The cells are sorted by frequency. If the first fault of a fix is rare, all its
+            // faults are.
             if (place.row->frequency == Frequency::kRare) own.title += ", for rare faults only";
         } else if (cell.remedy == Cell::Remedy::kNone) {
             own = {0, "No setting helps"};
@@ -312,9 +315,9 @@ std::string impacts_text(const Advice& advice) {
 }
 
 std::string evidence_of(const Advice& advice) {
-    // Harm that strikes every second run is absent from 5 runs with a chance of 3 %.
+    // If an impact occurs in half of all runs, five runs miss it with a probability of 3%.
     constexpr std::int64_t kFewRuns = 5;
-    // The cells of a row share their runs.
+    // The cells of a row share the same runs, so count each row only once.
     std::map<std::string, std::int64_t> by_row;
     for (const Place place : advice.places) {
         std::int64_t& runs = by_row[place.row->fault];

@@ -10,13 +10,14 @@
 #include "reports/document/document.h"
 #include "scenarios/tools/audit/audit_result.h"
 
-/// The sentences that all reports of an audit share. Results point into the AuditResult.
+/// The wording that all audit reports share. Returned values point into the AuditResult.
 namespace assize::scenarios::audit::wording {
 
 struct HarmNames {
-    std::string_view option;   // For --fail-on.
-    std::string_view heading;  // Of its column.
-    std::string_view verb;     // Between a Row::subject and topics.
+    std::string_view option;   // The name that --fail-on accepts.
+    std::string_view heading;  // The column heading in the table.
+    /// The phrase that follows Row::subject in a sentence, before the affected topics.
+    std::string_view verb;
     std::string_view noun;
 };
 
@@ -37,69 +38,74 @@ struct Place {
     Harm harm;
 
     const Cell& cell() const { return row->cells[harm]; }
-    /// True if no run showed the harm, but some runs could have had it unseen.
+    /// Returns true if no run showed the impact, but it could have occurred in unchecked records.
     bool is_unknown() const {
         return cell().runs == 0 && row->unchecked > 0 && is_harm_to_records(harm);
     }
     bool is_outage() const { return harm >= Harm::kWriteOutage; }
 };
 
-/// Equal edits at several lines of a file.
+/// An edit as the report shows it. Identical edits at several lines of a file are combined.
 struct EditText {
-    std::string instruction;  // "In a.yml, replace lines 16 and 33 with:", or empty.
+    /// A text such as "In a.yml, replace lines 16 and 33 with:". May be empty.
+    std::string instruction;
     std::string text;
 };
 
-/// The cells whose impact one fix prevents, or that have no fix for the same reason.
+/// A group of cells that share one fix, or that have no fix for the same reason.
 struct Advice {
-    int number;                      // Of the fix, from 1. It is 0 if there is no fix.
-    std::string title;               // "Set min.insync.replicas=2 (now 1)", "No setting helps"
+    int number;         // The number of the fix, counted from 1. It is 0 if there is no fix.
+    std::string title;  // For example, "Set min.insync.replicas=2 (now 1)" or "No setting helps".
     const Fix* fix = nullptr;        // The fix for the first cell, or null.
-    std::vector<Place> places = {};  // The most urgent first. Never empty.
-    /// True if the edits of the fix and of another fix would undo or repeat each other.
+    std::vector<Place> places = {};  // The cells, most urgent first. Never empty.
+    /// True if the edits of this fix would undo or duplicate the edits of another fix.
     bool shares_lines = false;
 };
 
 struct Answer {
     reports::Tone tone;
-    std::string sentence;  // "One lost disk loses acknowledged records of 14 topics"
-    std::string detail;    // Sentences on the other rows.
+    std::string sentence;  // For example, "One lost disk loses acknowledged records of 14 topics".
+    std::string detail;    // Sentences about the other rows of the table.
 };
 
 std::string_view format_name(Format format);
 
-/// Returns "a, b and c", or "a, b and 7 more" for more than `most` texts.
+/// Joins texts as "a, b and c". If there are more than `most` texts, returns "a, b and 7 more".
 std::string listed(std::vector<std::string> texts, std::size_t most);
-/// Returns "Kafka 4.0, 3 brokers, 3 controllers".
+/// Returns a text such as "Kafka 4.0, 3 brokers, 3 controllers".
 std::string cluster_text(const Deployment& deployment);
 
 Answer answer_of(const AuditResult& result);
-/// Returns "One crash duplicates records of 2 topics". Requires: the cell is harmed.
+/// Returns a sentence such as "One crash duplicates records of 2 topics".
+/// Requires: at least one run had the cell's impact.
 std::string harm_sentence(const AuditResult& result, Place place);
-/// Returns "3/20", the length of an outage, or "?" if the cell is unknown.
+/// Returns the text of a cell: a count of runs such as "3/20", the duration of an outage, or "?" if
+/// the result is unknown.
 std::string cell_text(Place place);
-/// Returns the reason why a row has no numbers. Empty if it has.
+/// Returns the reason why a row has no results. Returns an empty string if the row has results.
 std::string why_empty(const Row& row);
 /// Returns the sentences below the table.
 std::string table_legend(const AuditResult& result);
 
-/// Returns all harmed cells by their advice, in the order of urgency_of().
+/// Groups all cells that have an impact by their advice, in the order of urgency_of().
 std::vector<Advice> advice_of(const AuditResult& result);
-/// Returns the advice that has a cell, or null.
+/// Returns the advice that covers the cell, or null if no advice covers it.
 const Advice* advice_for(const std::vector<Advice>& advice, Place place);
-/// Returns "lost records (power-loss, disk-loss) and duplicates (crash)".
+/// Returns a text such as "lost records (power-loss, disk-loss) and duplicates (crash)".
 std::string impacts_text(const Advice& advice);
-/// Returns a sentence on the runs that tested the fix. Requires: the advice has a fix.
+/// Returns a sentence about the runs that tested the fix. Requires: the advice has a fix.
 std::string evidence_of(const Advice& advice);
-/// Returns whether the fixes were tried together. Empty if there are fewer than two.
+/// Returns a sentence that says whether the fixes were tested together. Returns an empty string if
+/// there are fewer than two fixes.
 std::string all_fixes_sentence(const AuditResult& result, const std::vector<Advice>& advice);
 std::vector<EditText> edit_texts(const std::vector<Edit>& edits);
-/// Returns the edits that apply several fixes at once: all, or those with Advice::shares_lines.
+/// Both functions return edits that apply several fixes at once. all_edits() covers all fixes, and
+/// shared_edits() covers the fixes that have Advice::shares_lines.
 std::vector<Edit> all_edits(const AuditResult& result, const std::vector<Advice>& advice);
 std::vector<Edit> shared_edits(const AuditResult& result, std::vector<Advice> advice);
-/// Returns the sentence above shared_edits(). Empty if there are none.
+/// Returns the sentence that introduces shared_edits(). It is empty if there are no such edits.
 std::string shared_edits_title(const std::vector<Advice>& advice);
-/// Returns "stale-min-isr occurred in 2 runs of crash.".
+/// Returns a sentence such as "stale-min-isr occurred in 2 runs of crash."
 std::string bug_sentence(const KnownBug& bug);
 /// Returns the shell command that replays a plan.
 std::string replay_command(const std::string& plan);

@@ -14,8 +14,8 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns the first run with the harm and the least worse harm, since a report begins with the
-/// worst.
+/// Returns the index of the best example of an impact. Prefers the first run that has no worse
+/// impact as well, because the report of a run starts with its worst impact.
 std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
     const auto distraction = [&](const RunHarm* run) {
         int weight = run->has(harm) ? 0 : 1;
@@ -66,7 +66,8 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     plan.scenario = result_.rows[example.job.row].fault;
     RunHarm shown = *runs_.find(example.job);
 
-    // The harm alone could get a simpler cause, such as a fault before a group's first commit.
+    // Preserve the violations as well as the impacts. Otherwise shrinking could find a simpler but
+    // different cause, such as a fault before a group's first commit.
     const auto shows_all = [&](const Outcome& outcome) {
         const RunHarm run = harm_of(outcome, runs_.release());
         return std::ranges::includes(run.violations, shown.violations) &&
@@ -112,7 +113,8 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     return {};
 }
 
-/// The picture of a run shows its worst impact, which may not be the impact of the cell.
+/// Queues a separate picture for the cell. The default picture of a run shows the run's worst
+/// impact, which may differ from the cell's impact.
 void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
                               const std::filesystem::path& run) {
     if (shown.property.empty()) return;
@@ -125,7 +127,8 @@ void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
 std::size_t Examples::draw() {
     running_.remove_if([](std::pair<Drawing, ChildProcess>& each) {
         const std::optional<int> status = each.second.exit_status();
-        if (status && status <= 2) each.first.on_written();  // A verdict.
+        // Exit codes 0 to 2 mean that the run has a verdict.
+        if (status && status <= 2) each.first.on_written();
         return status.has_value();
     });
     for (; !waiting_.empty() && std::cmp_less(running_.size(), workers_); waiting_.pop_front()) {

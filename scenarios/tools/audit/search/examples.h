@@ -17,28 +17,33 @@
 
 namespace assize::scenarios::audit {
 
-/// Writes a plan. If the disk is full, it only sets AuditResult::file_error.
+/// Writes a plan file. A full disk does not cause a failure, but sets AuditResult::file_error.
 sim::Result<void, std::string> write_plan(const std::string& path, const Plan& plan,
                                           AuditResult& result);
 
-/// The example of each harmed cell: a shrunk plan, and the folder that `assize run` writes for it.
-/// Cells share an example if they choose the same run. Shrinking keeps the user's cluster, topics
-/// and clients, and all violations with their causes; it removes faults, records and time.
+/// Creates an example for each cell that has an impact. An example consists of a shrunk plan and
+/// the folder that `assize run` writes for this plan. Cells that choose the same run share an
+/// example. Shrinking removes faults and records, and shortens the run. It preserves the user's
+/// cluster, topics and clients, and all violations with their causes.
 class Examples {
 public:
-    /// `program` is the path of `assize`; if it is empty, only plans are written.
-    /// Requires: `runs` and `result` outlive this, and the cells count RowRuns::unchanged().
+    /// `program` is the path of `assize`. If it is empty, only the plans are written.
+    /// Requires: `runs` and `result` outlive this object, and the counts in the cells come from
+    /// RowRuns::unchanged().
     Examples(const RowRuns& runs, AuditResult& result, std::filesystem::path folder,
              std::string program, int workers);
 
     std::size_t left() const { return chosen_.size(); }
-    /// Shrinks the next example with at most so many runs, until `stop_shrinking`; then writes its
-    /// plan. The worst harm comes first. Requires: left() > 0. Fails: the plan cannot be written.
+    /// Shrinks the next example, and writes its plan. Shrinking ends after `tries` runs, or when
+    /// `stop_shrinking` returns true. The example with the worst impact comes first.
+    /// Requires: left() > 0.
+    /// Fails: the plan cannot be written.
     sim::Result<void, std::string> write_next(std::int64_t tries,
                                               const RowRuns::Stop& stop_shrinking,
                                               const RowRuns::Stop& stop);
-    /// Begins to draw written plans, in other processes, and gives finished timelines and reports
-    /// to their cells. Does not wait. Returns the number of unfinished drawings.
+    /// Starts child processes that create timelines and reports for the written plans, and stores
+    /// the paths of finished files in the cells. Does not block. Returns the number of unfinished
+    /// drawings.
     std::size_t draw();
 
 private:
@@ -46,7 +51,7 @@ private:
         RowRuns::Job job;
         std::vector<Harm> harms;
     };
-    /// A command of `program_` that writes files.
+    /// An invocation of `program_` that writes a timeline or a report.
     struct Drawing {
         std::vector<std::string> arguments;
         std::function<void()> on_written;

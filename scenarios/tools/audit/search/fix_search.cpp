@@ -12,7 +12,7 @@ namespace {
 
 using Indexes = std::vector<std::size_t>;
 
-/// Returns the indexes of both, each once, with `later` at the end.
+/// Returns the indexes in `earlier` that are not in `later`, followed by the indexes in `later`.
 Indexes followed_by(Indexes earlier, const Indexes& later) {
     for (const std::size_t each : later) std::erase(earlier, each);
     earlier.insert(earlier.end(), later.begin(), later.end());
@@ -24,7 +24,8 @@ Indexes without_index(Indexes indexes, std::size_t index) {
     return indexes;
 }
 
-/// Returns a subset that clears and has no needless candidate. Empty if none was found.
+/// Returns a subset of the candidates for which `clears` is true, and from which no candidate can
+/// be removed. Returns an empty list if no such subset was found.
 Indexes smallest_subset(const Indexes& candidates,
                         const std::function<bool(const Indexes&)>& clears) {
     for (const std::size_t each : candidates) {
@@ -64,8 +65,9 @@ void FixSearch::set_goals(const AuditResult& result) {
     for (const Harm harm : kAllHarms) {
         const auto is_clear = [&](const Row& row) { return row.cells[harm].runs == 0; };
         if (std::ranges::all_of(result.rows, is_clear)) continue;
-        // Only a loss is confined to the topics that show it: the cause of other harm can be in an
-        // internal topic. All rows get the same candidates, so that their fixes are alike.
+        // Only the fixes for data loss are restricted to the affected topics, because other impacts
+        // can be caused by an internal topic. All rows get the same candidates, so that their fixes
+        // are similar.
         std::set<std::size_t> groups;
         for (const Row& row : result.rows) {
             const Indexes& harmed = row.cells[harm].groups;
@@ -109,14 +111,15 @@ void FixSearch::fix_each() {
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
         goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
-        // A loss may need many short batches. Later goals then only gets the idle workers.
+        // Fixing data loss may take many small batches, so later goals get only the idle workers.
         if (goal.harm == Harm::kLost && is_waiting_)
             most = std::max(wanted_.size(), runs_.workers());
     }
     if (most > 0) wanted_.resize(std::min(wanted_.size(), most));
 }
 
-/// Tries all fixes together. A cell that is not clear then gets one other fix, or else none.
+/// Tests all fixes together. If the impact of a cell comes back, the cell's fix is replaced once.
+/// If the impact comes back again, the cell gets no fix.
 void FixSearch::reconcile() {
     std::set<std::pair<std::size_t, Harm>> replaced;
     while (true) {
@@ -140,8 +143,8 @@ void FixSearch::reconcile() {
     }
 }
 
-/// Gives up the fixes of lesser harm that have the candidate which spoils the fix of `goal`, or
-/// else that fix itself.
+/// Finds the candidate that breaks the fix of `goal`, and drops the fixes that contain this
+/// candidate if they all address less serious impacts. Otherwise drops the fix of `goal`.
 void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
     std::vector<Goal*> losers{&goal};
     for (const std::size_t candidate : all) {
@@ -162,7 +165,8 @@ void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
     }
 }
 
-/// Returns a set that clears the cell alone, and also after `others`. Empty if none was found.
+/// Returns a set of candidates that prevents the goal's impact, both alone and when it is applied
+/// after `others`. Returns an empty set if the search found no such set.
 FixSearch::Set FixSearch::smallest_fix(const Goal& goal, const Set& others) {
     const auto refuted_by = [&](const Set& set, const Runs& runs) {
         const auto run = refuting_run(goal, followed_by(others, set), runs);
@@ -183,7 +187,7 @@ FixSearch::Set FixSearch::smallest_fix(const Goal& goal, const Set& others) {
     }
 }
 
-/// Returns the first of the runs that shows that the set does not clear the cell.
+/// Returns the first of `runs` which shows that `set` does not fix the goal's cell.
 std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& set,
                                                    const Runs& runs) {
     if (is_waiting_) return std::nullopt;
@@ -193,7 +197,7 @@ std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& 
         const RowRuns::Job job{*cluster, goal.row, runs[i]};
         if (refutes(goal, job)) return runs[i];
         if (runs_.find(job)) continue;
-        // A set that has passed many runs is likely to pass as many again.
+        // A set that has passed many runs is likely to pass more, so double the number of runs.
         for (std::size_t next = i; next <= 2 * i && next < runs.size(); ++next) {
             const RowRuns::Job wanted{*cluster, goal.row, runs[next]};
             if (!runs_.find(wanted)) wanted_.push_back(wanted);
@@ -204,15 +208,17 @@ std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& 
     return std::nullopt;
 }
 
-/// Returns false if the job has not been run.
+/// Returns true if the job's result shows that the change does not fix the goal's cell. Returns
+/// false if the job has not been run yet.
 bool FixSearch::refutes(const Goal& goal, const RowRuns::Job& job) const {
     const RunHarm* run = runs_.find(job);
     if (!run) return false;
     const RunHarm& before = *runs_.find({RowRuns::kUnchanged, job.row, job.run});
-    // A cluster that is down, or that cannot be read, shows no loss either.
+    // Reject a change that leaves the cluster down or unreadable, because that would hide data
+    // loss.
     if (run->has(Harm::kNotRecovered) && !before.has(Harm::kNotRecovered)) return true;
     if (run->is_unchecked() && !before.is_unchecked()) return true;
-    // A run that had the harm must show that it is gone.
+    // If the run had the impact before the change, an unknown result is not good enough.
     const bool is_unknown =
         !run->has_verdict || (run->is_unchecked() && is_harm_to_records(goal.harm));
     if (is_unknown && before.has(goal.harm)) return true;
@@ -272,7 +278,8 @@ void FixSearch::fill(AuditResult& result) {
         cell.fix.reset();
         if (goal.fix.empty()) continue;
         cell.fix = fix_of(goal.fix, {goal.row});
-        // A report shows equal fixes as one, so their price is that of all their rows.
+        // The report merges identical fixes, so measure their cost over all rows that share the
+        // fix.
         Indexes alike;
         for (const Goal& other : goals_) {
             if (other.fix == goal.fix) alike = followed_by(alike, {other.row});

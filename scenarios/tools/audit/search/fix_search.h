@@ -12,38 +12,41 @@
 
 namespace assize::scenarios::audit {
 
-/// The search for the smallest change that clears each harmed cell.
+/// Searches for the smallest configuration change that prevents the impact of each cell.
 ///
-/// A cell gets the cheapest single candidate that clears it. If there is none, candidates are added
-/// in their order until the cell is clear, and those that it does not need are removed again. A set
-/// is tried on the runs that refuted earlier sets, and only then on all runs of the row. A set
-/// clears nothing if it brings loss to a row without loss, or if a run no longer recovers or can no
-/// longer be checked. At the end all fixes are tried together.
-/// A sync of each write is tried only if no set clears the cell without it, since it costs the most
-/// and is no help against a lost disk.
+/// A cell gets the cheapest single candidate that prevents its impact. If no single candidate is
+/// enough, candidates are added in order until the impact disappears, and unnecessary candidates
+/// are then removed. A set of candidates is first tested on the runs in which earlier sets failed,
+/// and then on all runs of the row. A set is rejected if it causes data loss in a row that had no
+/// loss, or if a run no longer recovers or can no longer be checked. Finally, all fixes are tested
+/// together.
 ///
-/// The search is a function of the results in RowRuns. It begins anew after each batch of runs, and
-/// asks for the first results that it lacks. So it can be stopped and continued at any time, and
-/// its answer does not depend on the number of workers.
+/// A sync after every write is tried only if nothing else prevents the impact, because it is the
+/// most expensive change and does not help against a lost disk.
+///
+/// The search depends only on the results in RowRuns. It restarts after each batch of runs, and
+/// requests the first results that are missing. It can therefore be stopped and resumed at any
+/// time, and its result does not depend on the number of workers.
 class FixSearch {
 public:
-    /// Requires: `runs` outlives this.
+    /// Requires: `runs` outlives this object.
     explicit FixSearch(RowRuns& runs) : runs_(runs) {}
 
-    /// Sets `remedy` and `fix` of the harmed cells, and `all_fixes`. The most urgent cell gets
-    /// its runs first. Returns false if it was stopped.
-    /// Requires: the cells count the runs of RowRuns::unchanged().
+    /// Sets `all_fixes`, and sets `remedy` and `fix` in each cell that has an impact. The most
+    /// urgent cell is tested first. Returns false if the search was stopped.
+    /// Requires: the counts in the cells come from RowRuns::unchanged().
     bool search(AuditResult& result, const RowRuns::Stop& stop);
 
 private:
-    using Set = std::vector<std::size_t>;  // Indexes in `candidates_`, in the order of application.
+    /// Indexes in `candidates_`, in the order in which the candidates are applied.
+    using Set = std::vector<std::size_t>;
     using Runs = std::vector<std::size_t>;  // Values of RowRuns::Job::run.
     struct Goal {
         std::size_t row;
         Harm harm;
         Set candidates;
-        Runs runs = {};         // All of the row; those with the harm come first.
-        bool has_loss = false;  // In its row.
+        Runs runs = {};         // All runs of the row. The runs that had the impact come first.
+        bool has_loss = false;  // True if the row loses records without any change.
         Cell::Remedy remedy = Cell::Remedy::kOutOfTime;
         Set fix = {};  // Empty unless the remedy is kFound.
     };
@@ -65,11 +68,13 @@ private:
     std::vector<Candidate> candidates_;
     std::map<Set, std::optional<std::size_t>> clusters_;
     std::vector<Goal> goals_;  // In the order of urgency_of().
-    /// The fixes and their union as of the last search, which may have had fewer runs.
+    /// The fixes that the previous search found, and their union. That search may have used fewer
+    /// runs.
     std::map<std::pair<std::size_t, Harm>, Set> earlier_fixes_;
     Set reconciled_;
     std::vector<RowRuns::Job> wanted_;
-    /// A result is missing. Until this is reset nothing is refuted, and answers are void.
+    /// True if the result of a required run is missing. While this flag is set, no set of
+    /// candidates is rejected, and the results of the search are invalid.
     bool is_waiting_ = false;
 };
 

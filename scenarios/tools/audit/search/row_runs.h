@@ -16,7 +16,8 @@
 
 namespace assize::scenarios::audit {
 
-/// The runs of an audit, on the user's cluster and on changed ones. Each is run once.
+/// Executes and caches the runs of an audit, both on the user's cluster and on clusters with
+/// changed settings. Each run is executed only once.
 class RowRuns {
 public:
     static constexpr std::size_t kUnchanged = 0;  // The number of the user's cluster.
@@ -25,7 +26,8 @@ public:
     struct Job {
         std::size_t cluster;
         std::size_t row;  // Index in rows_of().
-        std::size_t run;  // From 0. Its seed is the first seed plus this.
+        /// Runs count from 0. The seed of a run is the first seed plus this number.
+        std::size_t run;
         auto operator<=>(const Job&) const = default;
     };
     /// Returns true if work should end. Called at least ten times a second.
@@ -38,19 +40,21 @@ public:
     const SmallCluster& cluster() const { return clusters_[kUnchanged]; }
     KafkaVersion release() const { return release_; }
     std::size_t workers() const { return static_cast<std::size_t>(workers_); }
-    /// Returns a number of jobs with which run() keeps the workers busy for most of its time.
+    /// Returns a batch size that is large enough for run() to keep the workers busy most of the
+    /// time.
     std::size_t batch_size() const { return 8 * workers(); }
 
-    /// Returns the number of the cluster after the changes; equal clusters have the same. None if
-    /// Kafka would reject them.
+    /// Returns the number of the cluster that results from the changes. Equal clusters get the same
+    /// number. Returns std::nullopt if Kafka would reject the changed settings.
     std::optional<std::size_t> cluster_with(std::span<const Change> changes);
     Plan plan(const Job& job) const;
 
-    /// Runs the jobs that have no result yet, in that order. Returns false if it was stopped.
+    /// Runs the jobs that have no result yet, in the given order. Returns false if it was stopped.
     bool run(std::vector<Job> jobs, const Stop& stop);
-    /// Returns null unless the job has been run.
+    /// Returns the result of a job, or null if the job has not been run.
     const RunHarm* find(const Job& job) const;
-    /// Returns the results of a row on the user's cluster, up to the first that is missing.
+    /// Returns the results of a row on the user's unchanged cluster, up to the first missing
+    /// result.
     std::vector<const RunHarm*> unchanged(std::size_t row) const;
     std::size_t count() const { return results_.size(); }
 

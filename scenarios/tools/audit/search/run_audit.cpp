@@ -18,11 +18,12 @@ namespace {
 
 constexpr std::size_t kLeastRunsOfRow = 20;
 
-// The ends of the steps, in thousandths of the budget. A step that ends early leaves its time to
-// the next one. The rest of the budget is for the caller's reports.
+// The deadline of each step, in thousandths of the time budget. If a step ends early, the next step
+// gets the remaining time. The rest of the budget is reserved for the caller's reports.
 constexpr std::int64_t kFirstTableUntil = 230;
 constexpr std::int64_t kLeastRunsUntil = 500;
-constexpr std::int64_t kMoreRunsUntil = 650;  // With their fixes, by estimate.
+/// This deadline includes the estimated time to find fixes for the additional runs.
+constexpr std::int64_t kMoreRunsUntil = 650;
 constexpr std::int64_t kFixesUntil = 750;
 constexpr std::int64_t kShrinkingUntil = 880;
 constexpr std::int64_t kLastFixesUntil = 950;
@@ -52,7 +53,7 @@ private:
     std::optional<Examples> examples_;
 };
 
-/// Returns the thousandths of the budget that have passed; 0 without a budget.
+/// Returns the elapsed time in thousandths of the budget. Returns 0 if there is no budget.
 std::int64_t Auditor::used() const {
     if (!options_.budget_seconds) return 0;
     return options_.clock.elapsed_ns() / 1'000'000 / *options_.budget_seconds;
@@ -67,10 +68,11 @@ RowRuns::Stop Auditor::until(std::int64_t end, std::string step) {
     };
 }
 
-/// Brings each row to so many runs. Returns false if the time was too short.
+/// Runs each row until it has `runs` runs. Returns false if the time ran out.
 bool Auditor::run_rows(std::size_t runs, std::int64_t end) {
     const RowRuns::Stop stop = until(end, fmt::format("{} runs of each fault", runs));
-    // The last batch begins early enough to end, so that all rows have the same number of runs.
+    // Start a batch only if there is time to finish it, so that all rows get the same number of
+    // runs.
     std::int64_t of_batch = 0;
     std::size_t run = 0;
     bool has_ended = true;
@@ -124,14 +126,15 @@ void Auditor::count_runs() {
         fmt::format("{} --seed {} --runs {}", options_.command, options_.seed, most);
 }
 
-/// Lists each bug once, with the plan of the first run that met it. Violations without a known
-/// cause may be of different bugs, so they are listed for each row.
+/// Lists each bug once, with the plan of the first run in which the bug occurred. Violations
+/// without a known cause are listed separately for each row, because they may come from different
+/// bugs.
 sim::Result<void, std::string> Auditor::list_bugs() {
     std::vector<KnownBug>& bugs = result_.known_bugs;
     for (std::size_t row = 0; row < result_.rows.size(); ++row) {
         const std::string& fault = result_.rows[row].fault;
         const std::vector<const RunHarm*> runs = runs_.unchanged(row);
-        std::set<std::string> counted;  // The caveats that name this row.
+        std::set<std::string> counted;  // The caveats whose entries already mention this row.
         for (std::size_t run = 0; run < runs.size(); ++run) {
             for (KnownBug met : runs[run]->bugs) {
                 const auto listed = std::ranges::find_if(bugs, [&](const KnownBug& each) {
@@ -162,7 +165,8 @@ sim::Result<AuditResult, std::string> Auditor::go() {
     if (options_.on_first_table) options_.on_first_table(result_);
     bool has_time = run_rows(runs, kLeastRunsUntil);
     const RowRuns::Stop stop_fixes = until(kFixesUntil, "trying changes of settings");
-    // The time of a round is about proportional to its runs, and earlier runs are not repeated.
+    // Estimate how many more runs fit into the budget. The time is roughly proportional to the
+    // number of runs, and earlier runs are not repeated.
     while (fixes_.search(result_, stop_fixes) && has_time && !options_.runs) {
         const auto percent = std::min<std::int64_t>(200, 100 * kMoreRunsUntil / (used() + 1));
         if (percent < 125) break;
@@ -176,11 +180,12 @@ sim::Result<AuditResult, std::string> Auditor::go() {
     const RowRuns::Stop stop = until(kDrawingUntil, step);
     while (const auto left = static_cast<std::int64_t>(examples_->left())) {
         const std::int64_t now = used();
-        // Rounded up, since no time would be left for each of very many examples.
+        // Round up, because with very many examples the share of each example would be zero.
         const std::int64_t end =
             std::min(kShrinkingUntil, now + (kShrinkingUntil - now) / left + 1);
         TRY(examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop));
-        // A timeline is worth more than a smaller plan, so shrinking waits for the drawings.
+        // A timeline is more useful than a smaller plan, so wait for the drawings before shrinking
+        // more.
         while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
             poll(nullptr, 0, 10);
     }

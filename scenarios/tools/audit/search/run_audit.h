@@ -14,29 +14,36 @@
 namespace assize::scenarios::audit {
 
 struct AuditOptions {
-    std::uint64_t seed = 1;  // Of the first run of each row. The next run has the next seed.
-    /// Runs of each row. None: 20, or more if the budget allows. Requires: this or a budget is set.
+    /// The seed of the first run of each row. Later runs use consecutive seeds.
+    std::uint64_t seed = 1;
+    /// The number of runs for each row. The default is 20, or more if the budget allows it.
+    /// Requires: `runs` or `budget_seconds` is set.
     std::optional<std::int64_t> runs = std::nullopt;
-    /// The real time for everything, by `clock`. Without it, the result does not depend on the
-    /// machine or on `workers`.
+    /// The limit on the real time of the whole audit, as measured by `clock`. Without a limit, the
+    /// result does not depend on the machine or on `workers`.
     std::optional<std::int64_t> budget_seconds = std::nullopt;
     Stopwatch clock = {};
     int workers = 1;
-    std::filesystem::path folder = {};  // For the examples.
-    std::string program = {};           // `assize`, which draws them. Empty: they are only plans.
-    std::string command = {};  // The beginning of AuditResult::reproduce: "assize audit FILE".
+    std::filesystem::path folder = {};  // The folder to which the examples are written.
+    /// The path of `assize`, which draws the examples. If it is empty, only their plans are
+    /// written.
+    std::string program = {};
+    std::string command = {};  // The start of AuditResult::reproduce, such as "assize audit FILE".
     std::function<bool()> interrupted = {};
-    /// Called at least ten times a second, with the step of the audit and the runs so far.
+    /// Called at least ten times a second, with the current step and the number of runs so far.
     std::function<void(const std::string& step, std::size_t runs)> on_progress = {};
-    /// Called within a quarter of the budget, with the rows so far and no fixes or examples.
+    /// Called within the first quarter of the budget with a preliminary table, which has no fixes
+    /// or examples yet.
     std::function<void(const AuditResult& so_far)> on_first_table = {};
 };
 
-/// Returns the result before the first run: the notes, the groups of topics, and empty rows.
-/// Requires: `cluster` is small_cluster_of(`deployment`), here and below.
+/// Returns the result as it is before the first run. It has the notes, the topic groups, and empty
+/// rows.
+/// Requires: `cluster` is small_cluster_of(`deployment`). This also applies to run_audit().
 AuditResult result_before_runs(const Deployment& deployment, const SmallCluster& cluster);
 
-/// Runs each row, looks for fixes, and writes examples. After an interrupt it returns what it has.
+/// Runs the faults of each row, searches for fixes, and writes examples. If the audit is
+/// interrupted, returns the partial result.
 /// Fails: a file cannot be written.
 sim::Result<AuditResult, std::string> run_audit(const Deployment& deployment,
                                                 const SmallCluster& cluster,

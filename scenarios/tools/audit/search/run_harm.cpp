@@ -14,8 +14,9 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Only a range excludes releases. Other texts name the release in which the bug was looked for,
-/// and give no answer about another.
+/// Returns whether the release has the bug, or std::nullopt if this is unknown. Only a version
+/// range can rule out a release. A single version only says where the bug was looked for, and says
+/// nothing about other releases.
 std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
     KafkaVersion first;
     KafkaVersion last;
@@ -70,7 +71,8 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
     const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
     if (failure != outcome.failures.end()) {
         run.columns[Harm::kNotRecovered] = {.cause = failure->summary, .property = recovers};
-        // The loss may have been established from the disks, without a read of the other records.
+        // The loss may have been detected by inspecting the disks, so the other records were not
+        // read.
         if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
     }
     for (const Failure& doubt : outcome.doubts) {
@@ -84,7 +86,8 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
 
 using PricedRuns = std::span<const RunHarm* const>;
 
-/// Units: tenths of a millisecond. Returns none if no send was acknowledged before the fault.
+/// Returns the median send latency in tenths of a millisecond. Returns std::nullopt if no send was
+/// acknowledged before the fault.
 std::optional<std::int64_t> median_latency_of(PricedRuns runs) {
     std::vector<sim::Duration> all;
     for (const RunHarm* run : runs) {
@@ -102,7 +105,7 @@ std::int64_t failed_percent_of(PricedRuns runs) {
         sent += run->sent;
         failed += run->unacknowledged;
     }
-    // Rounded up, so that 0% means none.
+    // Round up, so that 0% means that no send failed.
     return failed == 0 ? 0 : (100 * failed + sent - 1) / sent;
 }
 

@@ -17,7 +17,8 @@
 
 namespace assize::scenarios::audit {
 
-/// A column that counts records, with the impact that it counts and the verb for the records.
+/// Describes a table column that counts records: the impact that the column counts, and the verb
+/// that describes what happened to the records.
 struct HarmToRecords {
     Harm harm;
     checkers::Impact impact;
@@ -30,23 +31,29 @@ inline constexpr HarmToRecords kHarmsToRecords[] = {
     {Harm::kSkipped, checkers::Impact::kSkipped, "skipped"},
 };
 
-/// The result of one run in the terms of the table.
+/// The impacts of one run, arranged by the columns of the audit's table.
 struct RunHarm {
     struct Column {
-        std::string cause = {};                         // A sentence; empty without this harm.
-        std::set<std::string> topics = {};              // Harmed.
-        sim::Duration longest = sim::Duration::zero();  // Of an outage, also of a harmless one.
-        std::string property = {};                      // That explains it, if any.
+        /// A sentence that explains the impact. Empty if the run did not have this impact.
+        std::string cause = {};
+        std::set<std::string> topics = {};  // The affected topics.
+        /// The longest outage, even if it was too short to count as an impact.
+        sim::Duration longest = sim::Duration::zero();
+        /// The violated guarantee that explains the impact. May be empty.
+        std::string property = {};
     };
 
-    /// False if the run is no evidence about the user's cluster. It then has no harm.
+    /// False if the run says nothing about the user's cluster. Such a run has no impacts.
     bool has_verdict = false;
     ByHarm<Column> columns = {};
-    std::vector<KnownBug> bugs = {};        // Without `fault`, `runs` and `plan`.
-    std::set<std::string> violations = {};  // Each a property and its known cause, if any.
+    /// The bugs that occurred. Their fields `fault`, `runs` and `plan` are not set.
+    std::vector<KnownBug> bugs = {};
+    /// Each entry names a violated guarantee and, if it is known, the cause.
+    std::set<std::string> violations = {};
     std::int64_t sent = 0;
-    std::int64_t unacknowledged = 0;                      // Sends that failed or had no end.
-    std::optional<sim::Duration> latency = std::nullopt;  // The median of sends before the fault.
+    std::int64_t unacknowledged = 0;  // The number of sends that failed or never completed.
+    /// The median latency of the sends before the fault.
+    std::optional<sim::Duration> latency = std::nullopt;
 
     /// The reason why some acknowledged records could not be checked. Empty if all were checked.
     std::string why_unchecked = {};
@@ -55,16 +62,17 @@ struct RunHarm {
     bool has(Harm harm) const { return !columns[harm].cause.empty(); }
 };
 
-/// Sums up a run on a cluster of that release.
+/// Summarizes a run for a cluster that uses the given Kafka release.
 ///
-/// A run has no verdict if it did not end, or met a gap of the model or a bug that the release does
-/// not have. A run without harm has none either if its fault hit nothing, no send was acknowledged,
-/// a guarantee was left undecided, or some of its records could not be checked.
+/// A run has no verdict if it did not finish, reached a gap in the model, or triggered a bug that
+/// the release does not have. A run without any impact also has no verdict if its fault had no
+/// effect, no send was acknowledged, a guarantee was undecided, or some records could not be
+/// checked.
 /// Requires: `outcome` was judged with Judged::kAll.
 RunHarm harm_of(const Outcome& outcome, KafkaVersion release);
 
-/// Returns sentences on the figures that are worse after a change than before it: new impacts, the
-/// latency of sends, failed sends, and the longest outages.
+/// Describes the cost of a change. Returns sentences about what became worse: new impacts, the send
+/// latency, failed sends, and the longest outages.
 std::string price_of(std::span<const RunHarm* const> before, std::span<const RunHarm* const> after);
 
 }  // namespace assize::scenarios::audit

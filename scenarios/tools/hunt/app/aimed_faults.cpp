@@ -17,7 +17,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The broker that answers a request.
+/// Identifies the broker that handles a request.
 enum class AimedBroker : std::uint8_t { kAny, kOfWritten, kOfRead, kOfGroup, kOfTransaction };
 
 struct AimedApi {
@@ -44,7 +44,7 @@ constexpr AimedApi kAimedApis[] = {
     {"Metadata", AimedBroker::kAny},
 };
 
-/// The error after which clients do not retry.
+/// An error after which clients do not retry.
 constexpr std::string_view kFatalError = "UNKNOWN_SERVER_ERROR";
 
 enum class AimedAct : std::uint8_t {
@@ -56,17 +56,19 @@ enum class AimedAct : std::uint8_t {
     kRequests,
     kResponses,
 };
-/// kOnce: one message, or a restart after the shortest time.
+/// How long a fault lasts. kOnce affects one message, or restarts a process as soon as possible.
 enum class AimedSpan : bool { kOnce, kLasting };
 
 struct AimedKind {
     AimedAct act;
     AimedSpan span = AimedSpan::kLasting;
     fault::Message::Fate fate = fault::Message::Fate::kDrop;
-    std::string_view errors = {};  // One of those that the API has is drawn.
+    /// The possible errors. One that the API can return is chosen at random.
+    std::string_view errors = {};
 };
 
-/// A long pause or cut makes a zombie of one of several copies.
+/// The faults for copies (instances) of the application. If there are several copies, a long pause
+/// or network partition turns one copy into a zombie.
 constexpr AimedKind kFaultsOfCopies[] = {
     {AimedAct::kCrash, AimedSpan::kOnce},
     {AimedAct::kPause},
@@ -74,7 +76,8 @@ constexpr AimedKind kFaultsOfCopies[] = {
     {AimedAct::kCrash},
     {AimedAct::kCutFromNodes},
 };
-/// A broker gives an error of a response after it has executed the request.
+/// The faults for messages. An error in a response is injected after the broker has executed the
+/// request.
 constexpr AimedKind kFaultsOfMessages[] = {
     {AimedAct::kResponses, AimedSpan::kLasting, fault::Message::Fate::kHold},
     {AimedAct::kRequests, AimedSpan::kLasting, fault::Message::Fate::kError,
@@ -100,14 +103,15 @@ enum class AimedFamily : std::uint8_t { kCopy, kMessage, kBroker };
 constexpr std::span<const AimedKind> kAimedFamilies[] = {kFaultsOfCopies, kFaultsOfMessages,
                                                          kFaultsOfBrokers};
 
-/// A place in the conversation of the application, and how often it was seen.
+/// A request or response of the application at which a fault can start, and the number of times
+/// that it was observed.
 struct AimedMoment {
     const AimedApi* api;
     EventPattern when;
     std::int64_t times;
 };
 
-/// One combination of a cycle.
+/// One combination of a fault kind, a starting point and a duration. See cycle_of().
 struct AimedChoice {
     const AimedKind* kind;
     AimedMoment moment;
@@ -126,7 +130,7 @@ std::vector<std::string> errors_for(const AimedKind& kind, const AimedApi& api,
     std::vector<std::string> names;
     const fault::ApiErrors* known = fault::find_api_errors(api.name);
     for (const std::string_view name : model::config::Words(kind.errors, ' ')) {
-        // Older clients get this error only from the coordinator of their transaction.
+        // Older clients receive this error only from the transaction coordinator.
         if (name == "CONCURRENT_TRANSACTIONS" && !is_to_coordinator) continue;
         if (known && known->find(name)) names.emplace_back(name);
     }
@@ -153,11 +157,12 @@ std::vector<AimedMoment> moments_for(AimedFamily family, const checkers::Clients
     for (const AimedApi& api : kAimedApis) {
         const std::string name(api.name);
         if (!seen.requests.contains(name)) continue;
-        // The last Fetch requests of a session find no records.
+        // Prefer the count in `steps`, because the last Fetch requests of a session return no
+        // records.
         const std::int64_t times =
             (seen.steps.contains(name) ? seen.steps : seen.requests).at(name);
         moments.push_back({&api, {.request = name}, times});
-        // A fault of messages has to begin before the broker answers.
+        // A message fault must start before the broker responds, so it cannot start at a response.
         if (family == AimedFamily::kMessage) continue;
         moments.push_back({&api, {.response = name}, times});
         for (const auto& pair : seen.pairs) {
@@ -173,13 +178,14 @@ bool is_possible(AimedFamily family, const AimedKind& kind, const AimedApi& api,
                  const checkers::ClientsSummary& seen) {
     if (family == AimedFamily::kBroker) return !brokers_for(api, seen).empty();
     if (kind.fate == fault::Message::Fate::kError) return !errors_for(kind, api, seen).empty();
-    // A late request can end or join the next transaction, unless the client follows KIP-890.
+    // A delayed request can end or join the next transaction, unless the client implements KIP-890.
     const bool is_late =
         kind.act == AimedAct::kRequests && kind.fate == fault::Message::Fate::kHold;
     return !is_late || seen.transactions.empty();
 }
 
-/// Returns all combinations, in an order in which kind, moment and length change at each step.
+/// Returns all combinations. They are ordered so that the kind, the starting point and the duration
+/// all change from one entry to the next.
 std::vector<AimedChoice> cycle_of(AimedFamily family, const std::vector<AimedMoment>& moments,
                                   const FaultAims& aims) {
     const auto kinds = kAimedFamilies[static_cast<std::size_t>(family)];
@@ -210,7 +216,8 @@ std::optional<AimedChoice> choice_for(AimedFamily family, const FaultAims& aims,
     }
     const auto often = cycle_of(family, of_data, aims);
     const auto seldom = cycle_of(family, of_others, aims);
-    // The families take their turn at the other requests in different sessions.
+    // Every fourth turn targets a request that moves no data. The offset makes each fault family do
+    // this in a different session.
     const std::uint64_t turn = seed + static_cast<std::uint64_t>(family);
     if (turn % 4 == 3 && !seldom.empty()) return seldom[turn / 4 % seldom.size()];
     if (often.empty()) return std::nullopt;
@@ -266,20 +273,22 @@ Plan with_aimed_faults(Plan plan, const FaultAims& aims) {
         own.lasts = std::min(own.lasts.value_or(rest), rest);
     }
     sim::Random random = sim::Random(plan.seed).split("aimed faults");
-    // One fault can prevent the effect of another, so some sessions lack a family.
+    // One fault can hide the effect of another fault, so some sessions omit one fault family.
     const std::uint64_t left_out = random.below(6);
     for (const auto family : {AimedFamily::kCopy, AimedFamily::kMessage, AimedFamily::kBroker}) {
         if (family == AimedFamily::kBroker && !has_broker_fault) continue;
         const auto choice = choice_for(family, aims, plan.seed);
         if (!choice || left_out == static_cast<std::uint64_t>(family)) continue;
-        // A process fault of `app` hits only the copy of the message.
+        // A process fault with the target `app` hits only the copy whose message triggered the
+        // fault.
         Target target(kAppTarget);
         if (family == AimedFamily::kBroker) {
             target = drawn_from(brokers_for(*choice->moment.api, aims.seen), random);
         } else if (choice->kind->act == AimedAct::kCutFromNodes) {
             target = name_of_copy(static_cast<std::int32_t>(random.between(1, plan.app->copies)));
         }
-        // Another session may have fewer of these requests.
+        // Avoid the last occurrences of the request, because another session may send fewer
+        // requests.
         EventPattern when = choice->moment.when;
         const std::int64_t times = std::max<std::int64_t>(choice->moment.times, 1);
         when.nth = static_cast<std::uint64_t>(random.between(1, times - times / 8));

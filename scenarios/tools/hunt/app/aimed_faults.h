@@ -11,34 +11,40 @@
 
 namespace assize::scenarios {
 
-/// The lengths of faults in seconds. The long ones exceed defaults of clients: request.timeout.ms
-/// and session.timeout.ms; transaction.timeout.ms; delivery.timeout.ms of Java; that of librdkafka.
+/// The durations of faults in seconds. The four longest exceed these client defaults, in order:
+/// request.timeout.ms and session.timeout.ms; transaction.timeout.ms; Java's delivery.timeout.ms;
+/// librdkafka's delivery.timeout.ms.
 inline constexpr std::array<std::int64_t, 7> kFaultSeconds = {1, 4, 12, 48, 70, 130, 320};
 
-/// The requests that an application was seen to make, and the limits of the faults at them.
+/// The requests that the application was observed to send, and the maximum duration of a fault.
 struct FaultAims {
     checkers::ClientsSummary seen;
-    sim::Duration longest;  // The first of kFaultSeconds is used in any case.
+    /// The shortest duration in kFaultSeconds is used even if it exceeds this limit.
+    sim::Duration longest;
 };
 
-/// Returns the plan with up to three more faults: one of a copy, one of messages, and one of a
-/// broker. Each begins at a request or response of the application, and is optional. The faults
-/// phase lasts to the end of the session, but the plan's own faults end as before.
+/// Returns the plan with up to three additional faults: one for a copy of the application, one for
+/// messages, and one for a broker. Each fault is optional, and starts at a request or response of
+/// the application. The faults phase is extended to the end of the session, but the plan's own
+/// faults end at their original times.
 ///
-/// Consecutive values of Plan::seed cycle through all combinations of kind, request and length.
-/// Three of four aim at requests that move records or offsets.
+/// Consecutive values of Plan::seed cycle through all combinations of kind, request and duration.
+/// Three out of four seeds target requests that transfer records or offsets.
 ///
-/// Kafka keeps its promises under these faults: at most one broker fails, no data is destroyed, and
-/// no request of an application with transactions is made late. Requires: the plan has `app`.
+/// Kafka's guarantees hold under these faults, because at most one broker fails, no data is
+/// destroyed, and no request of a transactional application is delayed.
+/// Requires: the plan has `app`.
 Plan with_aimed_faults(Plan plan, const FaultAims& aims);
 
-/// Returns true unless the plan's own faults can affect nodes, so that one more could be too many.
+/// Returns true if a broker fault can be added. Returns false if the plan's own faults can affect
+/// nodes, because an additional fault could then be more than Kafka tolerates.
 bool allows_broker_faults(const Plan& plan);
 
-/// Returns true if a correct application may give up after a fault of the plan.
+/// Returns true if the plan has a fault after which even a correct application may give up.
 bool may_stop_application(const Plan& plan);
 
-/// Returns the kind of a fault for a count: "crash of a copy", "drop of a response".
+/// Returns the name under which a fault is counted, such as "crash of a copy" or "drop of a
+/// response".
 std::string kind_in_words(FaultAction action);
 
 }  // namespace assize::scenarios

@@ -20,10 +20,12 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kSecondInNs = 1'000'000'000;
-/// The longest fault is this part of the budget, or without one of kUsualBudgetSeconds.
+/// The longest fault lasts the time budget divided by this number. If no budget is given,
+/// kUsualBudgetSeconds is used instead.
 constexpr std::int64_t kBudgetsForFault = 6;
 constexpr std::int64_t kUsualBudgetSeconds = 300;
-constexpr std::int64_t kReliableSessions = 8;  // Of kConfirmingSessions.
+/// A plan is reliable if it fails in this many of the kConfirmingSessions sessions.
+constexpr std::int64_t kReliableSessions = 8;
 constexpr int kNothingRanStatus = 4;
 constexpr int kUndecidedStatus = 2;
 constexpr int kCannotWriteStatus = 74;
@@ -49,20 +51,24 @@ private:
     HuntResult& result() { return findings_.result(); }
 
     const AppHuntOptions& options_;
-    HuntOptions hunt_ = options_.hunt;  // With the aimed faults in its plans.
+    /// A copy of the options, whose plans also contain the faults from with_aimed_faults().
+    HuntOptions hunt_ = options_.hunt;
     const std::int64_t budget_seconds_ = hunt_.limits.budget_seconds.value_or(kUsualBudgetSeconds);
-    /// Jobs below this number are plans of the corpus, and the others fresh seeds.
+    /// Jobs below this number replay plans from the corpus. All other jobs run new seeds.
     const std::uint64_t replays_ = hunt_.shard.index == 0 ? hunt_.corpus.size() : 0;
     const Stopwatch stopwatch_;
     SessionPool pool_{options_.sessions};
     Findings findings_{hunt_};
     std::optional<FaultAims> aims_;
-    std::int64_t first_ns_ = 0;    // The length of the first session.
-    std::int64_t longest_ns_ = 0;  // That of the longest one.
+    std::int64_t first_ns_ = 0;    // The duration of the first session.
+    std::int64_t longest_ns_ = 0;  // The duration of the longest session.
     std::uint64_t next_ = 0;
-    std::int64_t seeds_ = 0;                 // Up to the highest one whose session has ended.
-    std::deque<std::uint64_t> postponed_;    // Jobs that were cancelled for a shrinking.
-    std::map<std::size_t, TriedPlan> kept_;  // By kind.
+    /// The number of seeds up to and including the highest seed whose session has ended.
+    std::int64_t seeds_ = 0;
+    /// The jobs that were cancelled to make room for shrinking, and must be started again.
+    std::deque<std::uint64_t> postponed_;
+    /// The best plan for each kind of failure, by the index of the kind.
+    std::map<std::size_t, TriedPlan> kept_;
 };
 
 ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(options) {
@@ -70,7 +76,8 @@ ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(optio
         Plan plan = options_.hunt.source.plan(seed);
         return aims_ ? with_aimed_faults(std::move(plan), *aims_) : plan;
     };
-    hunt_.on_new_kind = nullptr;  // Called by describe(), when the kind is complete.
+    // describe() calls the callback instead, once the failure has been fully described.
+    hunt_.on_new_kind = nullptr;
     result().sessions.emplace();
 }
 
@@ -155,11 +162,11 @@ void ApplicationHunt::search() {
     }
 }
 
-/// Returns none if no further session has to begin.
+/// Returns the next job to start, or std::nullopt if no more sessions should start.
 std::optional<std::uint64_t> ApplicationHunt::next_job() {
     const HuntLimits& limits = hunt_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    // The session has to end, and its failure needs some time for shrinking.
+    // Reserve enough time to finish the session, and to shrink its plan if it fails.
     const std::int64_t reserve =
         std::min(longest_ns_ * (hunt_.shrink ? 3 : 1), budget_seconds_ * kSecondInNs * 3 / 10);
     if (left_ns() < reserve) return std::nullopt;
@@ -169,7 +176,8 @@ std::optional<std::uint64_t> ApplicationHunt::next_job() {
         return job;
     }
     if (next_ < replays_) return next_++;
-    const std::uint64_t before = seed_of(next_) - hunt_.seed;  // Sessions of all shards.
+    // The number of earlier sessions in all shards.
+    const std::uint64_t before = seed_of(next_) - hunt_.seed;
     if (limits.runs && std::cmp_greater_equal(before, *limits.runs)) return std::nullopt;
     return next_++;
 }
@@ -196,7 +204,8 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     const FailureKind* kind =
         outcome.failures.empty() ? nullptr : find_kind(kinds, outcome.failures.front());
     if (!hunt_.shrink || !kind || kind->was_known) return;
-    // A plan that fails only by chance is of little use, and another session may give a better one.
+    // A plan that fails only sometimes is of little use, so try to get a better plan from this
+    // session.
     const bool is_worth_it =
         kind->failed_tries < kReliableSessions && left_ns() > session->wall_ns * 3;
     if (kind->tries == 0 || is_worth_it)
@@ -277,7 +286,8 @@ void ApplicationHunt::try_plans(std::vector<TriedPlan>& plans, int tries,
 // --- Time.
 
 void ApplicationHunt::start(std::uint64_t job, Plan plan) {
-    // An application can make progress for ever, as by sending the same records again.
+    // Set a time limit, because an application can make progress forever, for example by sending
+    // the same records again and again.
     sim::Duration waits = (plan.app->timeout + plan.phases.healing.within) * 2;
     for (const FaultPlan& each : plan.faults) waits += each.lasts.value_or(sim::Duration::zero());
     const std::int64_t limit_ns =

@@ -9,26 +9,31 @@
 namespace assize::scenarios {
 
 struct AppHuntOptions {
-    /// `source.plan` returns plans with `app`, without the faults of the hunt. `workers` is the
-    /// number of sessions at a time. `shrink` only says whether to shrink. `ranks` is not used.
+    /// The general options. `source.plan` must return plans that have `app`, without the faults
+    /// that the hunt adds. `workers` is the number of concurrent sessions. `shrink` is never
+    /// called, and only enables shrinking. `ranks` is not used.
     HuntOptions hunt;
     SessionPool::Options sessions;
-    /// The part of a command after "assize serve PLAN": " --strict -- python3 app.py".
+    /// The rest of the command line after "assize serve PLAN", such as " --strict -- python3
+    /// app.py".
     std::string serve_rest;
 };
 
-/// The reason why no hunt is possible, from the session without added faults.
+/// The reason why the hunt cannot start. It comes from the first session, which has no added
+/// faults.
 struct NoHunt {
     std::string why;
     int exit_status;
-    std::string output = {};  // The end of that of the session.
+    std::string output = {};  // The last lines of the session's output.
 };
 
-/// Runs one session to learn the requests of the application, then the plans of the corpus, then
-/// sessions with_aimed_faults(). A new kind of failure is shrunk at once, and the search goes on
-/// with the rest of the budget. A failure of the first session ends the hunt.
+/// Hunts for failures of a real application. First runs one session to learn which requests the
+/// application sends. Then runs the plans of the corpus, and then sessions with faults from
+/// with_aimed_faults(). A new kind of failure is shrunk immediately, and the search continues with
+/// the remaining budget. If the first session fails, the hunt ends.
 ///
-/// Failures of one property are of one kind. Only one run folder of each kind is kept.
+/// All violations of one guarantee count as one kind of failure. Only one run folder is kept for
+/// each kind.
 sim::Result<HuntResult, NoHunt> hunt_application(const AppHuntOptions& options);
 
 }  // namespace assize::scenarios

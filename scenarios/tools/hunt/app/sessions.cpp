@@ -74,7 +74,7 @@ std::string HuntedSession::end_of_output() const {
     const std::streamoff size = file.tellg();
     file.seekg(std::max<std::streamoff>(size - kBytes, 0));
     std::string text;
-    if (size > kBytes) std::getline(file, text);  // The rest of a line.
+    if (size > kBytes) std::getline(file, text);  // Skip the first line, which may be incomplete.
     std::getline(file, text, '\0');
     return text;
 }
@@ -103,7 +103,8 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
     words.insert(words.end(), {file.string(), "--port", "0", "--out", session->out.string(), "--"});
     words.insert(words.end(), options_.command.begin(), options_.command.end());
     ChildOptions child{.file = (session->out / kSessionOutput).string()};
-    // A session that is killed cannot remove the keys that it has made up.
+    // Put temporary files into the session's folder, because a killed session cannot remove the
+    // keys that it generated.
     if (is_secure(completed(session->plan.security, session->plan.cluster))) {
         child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
     }
@@ -126,7 +127,7 @@ std::shared_ptr<HuntedSession> SessionPool::take() {
 std::vector<std::uint64_t> SessionPool::cancel() {
     std::vector<std::uint64_t> jobs;
     for (const auto& [number, session] : running_) jobs.push_back(session->job);
-    children_.kill();  // The processes end before their files are removed.
+    children_.kill();  // Kill the processes before their files are removed.
     running_.clear();
     return jobs;
 }
@@ -176,7 +177,8 @@ std::vector<std::string> fired_in(const HuntedSession& session) {
     if (!session.summary) return kinds;
     for (const std::int64_t number : session.summary->faults_fired) {
         const auto index = static_cast<std::size_t>(number - 1);
-        // COMMAND can add faults through the API.
+        // Skip faults that are not in the plan. The application can add such faults through the
+        // API.
         if (index >= session.plan.faults.size()) continue;
         kinds.push_back(kind_in_words(session.plan.faults[index].action));
     }

@@ -17,22 +17,26 @@
 
 namespace assize::scenarios {
 
-/// One `assize serve` of a hunt. The destructor removes its files, unless `is_kept` is set.
+/// One `assize serve` session of a hunt. The destructor removes the session's files, unless
+/// `is_kept` is set.
 struct HuntedSession {
     HuntedSession() = default;
     HuntedSession(const HuntedSession&) = delete;
     HuntedSession& operator=(const HuntedSession&) = delete;
     ~HuntedSession();
 
-    /// Returns the last lines of output.txt: the output of COMMAND, and the errors of Assize.
+    /// Returns the last lines of output.txt, which contains the application's output and Assize's
+    /// errors.
     std::string end_of_output() const;
 
-    std::uint64_t job = 0;  // The caller's number.
+    std::uint64_t job = 0;  // The number that the caller assigned to the session.
     Plan plan;
-    std::filesystem::path out;  // Contains the run folder.
-    std::filesystem::path run;  // With output.txt. Equal to `out` if no run folder was written.
-    std::optional<int> exit_status;              // None: it was killed at its limit.
-    std::optional<reports::RunSummary> summary;  // None: it has no verdict.
+    std::filesystem::path out;  // The parent folder of the run folder.
+    /// The run folder, which contains output.txt. Equal to `out` if no run folder was written.
+    std::filesystem::path run;
+    /// Empty if the session was killed because it reached its time limit.
+    std::optional<int> exit_status;
+    std::optional<reports::RunSummary> summary;  // Empty if the session has no verdict.
     std::int64_t wall_ns = 0;
     bool is_kept = false;
 };
@@ -41,9 +45,11 @@ struct HuntedSession {
 class SessionPool {
 public:
     struct Options {
-        std::vector<std::string> serve;    // The program, "serve", and options for all sessions.
-        std::vector<std::string> command;  // The application.
-        std::filesystem::path folder;      // Is emptied, and gets a folder for each session.
+        /// The start of every session's command line: the program, "serve", and the common options.
+        std::vector<std::string> serve;
+        std::vector<std::string> command;  // The command that starts the application.
+        /// This folder is emptied first, and then gets a subfolder for each session.
+        std::filesystem::path folder;
         int size = 1;
     };
     explicit SessionPool(Options options);
@@ -51,31 +57,34 @@ public:
 
     bool has_room() const { return children_.has_room(); }
     bool is_empty() const { return running_.empty(); }
-    /// Fails: with a message, if a file cannot be written or Assize cannot be started.
+    /// Starts a session that may run for at most `limit_ns`.
+    /// Fails: a file cannot be written, or Assize cannot be started.
     sim::Result<void, std::string> start(std::uint64_t job, Plan plan, std::int64_t limit_ns);
-    /// Returns a session that has ended, or null after a short wait.
+    /// Returns a session that has ended. Returns null if no session ends within a short wait.
     std::shared_ptr<HuntedSession> take();
     /// Kills all sessions, and returns their jobs.
     std::vector<std::uint64_t> cancel();
 
 private:
     const Options options_;
-    std::map<std::uint64_t, std::shared_ptr<HuntedSession>> running_;  // By their numbers.
+    /// The running sessions, by their numbers in `children_`.
+    std::map<std::uint64_t, std::shared_ptr<HuntedSession>> running_;
     ChildPool children_{options_.size, sim::Duration::milliseconds(150)};
     std::uint64_t started_ = 0;
 };
 
-/// Sums up a session for a hunt. A signature is the property and a hash of the name and the title
-/// of the scenario, so that the plans of several applications can share a corpus.
+/// Summarizes a session for a hunt. The signature of a failure consists of the guarantee and a hash
+/// of the scenario's name and title, so that several applications can share a corpus.
 ///
-/// The session is undecided, and the application is not accused, if a known cause in Kafka has
-/// broken a promise, or if it makes no progress after an error at which it may give up.
+/// In two cases the application is not blamed, and the session is undecided: if a known cause in
+/// Kafka violated a guarantee, or if the application stopped making progress after an error that
+/// allows it to give up.
 Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits);
 
-/// Returns the kind_in_words() of each fault that began and hit something.
+/// Returns kind_in_words() for each fault that started and had an effect.
 std::vector<std::string> fired_in(const HuntedSession& session);
 
-/// Returns a sentence for each property of the application that the session could not check.
+/// Returns a sentence for each guarantee of the application that the session could not check.
 std::set<std::string> unchecked_in(const HuntedSession& session);
 
 }  // namespace assize::scenarios

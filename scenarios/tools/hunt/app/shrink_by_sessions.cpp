@@ -10,7 +10,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The shortest first, since their sessions are the quickest.
+/// Returns one plan for each fault, which contains only that fault. The shortest fault comes first,
+/// because its sessions finish soonest.
 std::vector<TriedPlan> with_single_faults(const Plan& plan) {
     std::vector<FaultPlan> faults = plan.faults;
     sim::stable_sort(faults, std::less(), [&](const FaultPlan& each) {
@@ -30,7 +31,8 @@ std::vector<TriedPlan> with_one_fault_less(const Plan& plan) {
     return plans;
 }
 
-/// The first has no faults: an application can also fail by chance.
+/// Returns variants of the plan with shorter faults. The first variant has no faults at all,
+/// because an application can also fail by chance.
 std::vector<TriedPlan> with_shorter_faults(const Plan& plan) {
     std::vector<TriedPlan> plans{{plan}};
     plans.front().plan.faults.clear();
@@ -47,8 +49,8 @@ std::vector<TriedPlan> with_shorter_faults(const Plan& plan) {
 
 enum class FailsIn : bool { kOneSession, kAllSessions };
 
-/// Replaces `best` by the first of the candidates that failed most often. Returns false if none
-/// failed often enough.
+/// Runs the candidates, and replaces `best` with the first candidate that has the most failures.
+/// Returns false if no candidate failed often enough.
 bool improve_by(std::vector<TriedPlan>& candidates, FailsIn needed, TriedPlan& best,
                 const SessionTrials& trials) {
     const int tries = std::clamp(trials.at_once / static_cast<int>(candidates.size()), 2, 3);
@@ -66,7 +68,7 @@ TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
     const auto& faults = best.plan.faults;
     std::vector<TriedPlan> singles = with_single_faults(best.plan);
     if (faults.size() > 1) improve_by(singles, FailsIn::kOneSession, best, trials);
-    // Each further step leaves time for the confirmation.
+    // Each of the following steps runs only if time remains for the final confirmation.
     if (faults.size() > 1 && trials.has_time(best, 3)) {
         improve_by(singles, FailsIn::kOneSession, best, trials);
     }

@@ -14,13 +14,14 @@ namespace assize::scenarios {
 #ifdef ASSIZE_HAS_MPI
 namespace {
 
-/// The tag of a message is its kind. Its bytes are its number, then its record.
+/// Implements Ranks with MPI. The MPI tag of a message holds its kind. The payload holds the
+/// message's number, followed by its record.
 class MpiRanks final : public Ranks {
 public:
     MpiRanks() {
-        // Forked workers never call MPI.
+        // Turn off the warning about fork(), because the forked workers never call MPI.
         setenv("OMPI_MCA_mpi_warn_on_fork", "0", 0);
-        // Otherwise MPI_Finalize waits for lost ranks.
+        // Without this setting, MPI_Finalize would wait for ranks that have died.
         setenv("OMPI_MCA_async_mpi_finalize", "1", 0);
         MPI_Init(nullptr, nullptr);
         MPI_Comm_set_errhandler(MPI_COMM_WORLD, MPI_ERRORS_RETURN);
@@ -58,7 +59,8 @@ public:
     }
 
 private:
-    /// A message on its way. It never ends if the other rank is lost, so no call waits for it.
+    /// A message in transit. No call blocks on a transfer, because the transfer never completes if
+    /// the other rank has died.
     struct Transfer {
         std::string bytes;
         MPI_Request request = MPI_REQUEST_NULL;
@@ -86,7 +88,8 @@ private:
 
     int own_ = 0;
     int count_ = 1;
-    std::list<Transfer> sending_;  // Lists, because MPI keeps the addresses of the bytes.
+    /// Transfers are stored in lists, because MPI keeps pointers to their buffers.
+    std::list<Transfer> sending_;
     std::list<Transfer> receiving_;
 };
 

@@ -6,8 +6,8 @@
 #include <string_view>
 #include <utility>
 
-#include "model/wire/record_batch_layout.h"
 #include "model/wire/batch_range.h"
+#include "model/wire/record_batch_layout.h"
 
 namespace assize::model::log {
 

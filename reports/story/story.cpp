@@ -7,8 +7,8 @@
 #include <cstdlib>
 #include <tuple>
 
-#include "reports/story/caveat_text.h"
 #include "model/facts.h"
+#include "reports/story/caveat_text.h"
 #include "reports/story/run_impact_text.h"
 #include "reports/story/steps.h"
 #include "reports/trace/timeline.h"

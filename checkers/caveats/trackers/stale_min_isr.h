@@ -22,7 +22,8 @@ public:
                            model::MetadataApplied>;
 
     /// Requires: the arguments outlive this object.
-    StaleMinIsr(PartitionHistory& shadows, const LossOracle& losses) : shadows_(shadows), losses_(losses) {}
+    StaleMinIsr(PartitionHistory& shadows, const LossOracle& losses)
+        : shadows_(shadows), losses_(losses) {}
 
     void on_event(const Events& event);
     /// Called after each change of the committed state of the partition.

@@ -87,7 +87,8 @@ bool Situation::has_error_by(std::string_view client, std::string_view setting) 
 bool Situation::is_by_power_loss(const Loss& loss) const {
     return loss.cause == Loss::Cause::kAllLost &&
            std::ranges::all_of(loss.struck, [&](std::int32_t broker) {
-               const ProcessHistory::Process& process = state.processes().find(setup.node_name(broker));
+               const ProcessHistory::Process& process =
+                   state.processes().find(setup.node_name(broker));
                return process.lost_power_at && !process.wiped_at && !process.has_false_syncs;
            });
 }

@@ -1,6 +1,6 @@
+#include "scenarios/cli/shared_options.h"
 #include "scenarios/tools/serve/plan_with_listeners.h"
 #include "scenarios/tools/serve/session_loop.h"
-#include "scenarios/cli/shared_options.h"
 
 namespace assize::scenarios {
 

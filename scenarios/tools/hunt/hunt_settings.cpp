@@ -20,8 +20,8 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/tools/run/scenario_library.h"
-#include "scenarios/tools/serve/session_replay.h"
 #include "scenarios/tools/serve/session_loop.h"
+#include "scenarios/tools/serve/session_replay.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

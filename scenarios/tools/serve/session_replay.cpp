@@ -13,9 +13,9 @@
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
+#include "scenarios/tools/run/run_output.h"
 #include "scenarios/tools/serve/plan_from_session.h"
 #include "scenarios/tools/serve/plan_with_listeners.h"
-#include "scenarios/tools/run/run_output.h"
 
 namespace assize::scenarios {
 

@@ -1,7 +1,6 @@
 #include "tests/checkers/properties/told_trial.h"
 
 #include <algorithm>
-#include <stdexcept>
 #include <utility>
 
 #include "checkers/core/witness.h"
@@ -15,10 +14,6 @@ using namespace model;
 namespace {
 
 constexpr const char* kMetadata = "__cluster_metadata-0";
-
-std::string broker_name(std::int32_t broker) {
-    return "broker-" + std::to_string(broker);
-}
 
 std::vector<BrokerId> ids(const std::vector<std::int32_t>& brokers) {
     std::vector<BrokerId> all;
@@ -41,46 +36,15 @@ RunConfig ToldTrial::usual() {
 }
 
 ToldTrial::ToldTrial(RunConfig setup, CheckerSetOptions options)
-    : judge_(std::move(setup), trace_, std::move(options)) {
+    : JudgedHistory(std::move(setup), std::move(options), sim::Duration::zero()) {
     std::vector<std::string> names{"broker-1",   "broker-2",   "broker-3",   "producer-1",
                                    "producer-2", "consumer-1", "consumer-2", "reader-1"};
     for (const ZooKeeperSetup& server : judge_.setup().zookeepers) names.push_back(server.name);
-    for (const std::string& name : names) {
-        processes_[name] = static_cast<std::uint32_t>(processes_.size());
-        trace_.add_process(name);
-        start(name);
-    }
+    for (const std::string& name : names) start(name);
 }
 
-sim::Emitter ToldTrial::emitter(std::string_view process) {
-    const auto found = processes_.find(process);
-    if (found == processes_.end()) throw std::invalid_argument(std::string(process));
-    return {sim::ProcessId(found->second), sim::IncarnationId(1)};
-}
+// --- What befalls hosts.
 
-sim::HostId ToldTrial::host(std::string_view process) {
-    return sim::HostId(emitter(process).process.value());
-}
-
-// --- What befalls processes.
-
-void ToldTrial::start(std::string_view process) {
-    tell(process, sim::ProcessStarted{host(process)});
-}
-void ToldTrial::crash(std::string_view process) {
-    tell(process, sim::ProcessDied{sim::Death::kCrash});
-}
-void ToldTrial::lose_power(std::string_view process) {
-    world(sim::HostLostPower{host(process)});
-    tell(process, sim::ProcessDied{sim::Death::kPowerLoss});
-}
-void ToldTrial::wipe(std::string_view process) {
-    world(sim::HostWiped{host(process)});
-    tell(process, sim::ProcessDied{sim::Death::kWipe});
-}
-void ToldTrial::rot(std::string_view process) {
-    world(sim::BytesCorrupted{.host = host(process), .offset = 0, .mask = 1});
-}
 void ToldTrial::strike_sync(std::string_view process, std::string_view effect) {
     tell(process, sim::DiskFaultStruck{.host = host(process),
                                        .fault = sim::DiskFaultId(1),
@@ -91,13 +55,6 @@ void ToldTrial::strike_sync(std::string_view process, std::string_view effect) {
 
 void ToldTrial::jump_clock(std::string_view process, sim::Duration by) {
     tell(process, sim::WallClockJumped{.host = host(process), .by = by});
-}
-
-void ToldTrial::pause(std::string_view process) {
-    tell(process, sim::ProcessPaused{});
-}
-void ToldTrial::resume(std::string_view process) {
-    tell(process, sim::ProcessResumed{});
 }
 
 // --- The cluster.
@@ -111,11 +68,7 @@ void ToldTrial::use_topic(const char* topic_id) {
 }
 
 void ToldTrial::begin() {
-    for (std::int32_t broker = 1; broker <= 3; ++broker) {
-        tell(broker_name(broker),
-             LogCreated{
-                 .broker = broker, .topic_id = topic_id_, .log_start = 0, .path = partition_});
-    }
+    for (std::int32_t broker = 1; broker <= 3; ++broker) tell_log(broker, log_of(broker).created());
     elect(1, 0);
 }
 
@@ -147,16 +100,7 @@ sim::EventId ToldTrial::decide(State state, const char* partition) {
                               .recovering = false},
              partition);
     leader_ = state.leader;
-    tell("broker-3",
-         MetadataApplied{.node = 3,
-                         .from = metadata_end_,
-                         .end = metadata_end_ + 1,
-                         .epoch = 1,
-                         .snapshot = false,
-                         .epochs = {1},
-                         .epoch_begins = {metadata_end_},
-                         .digest = 7},
-         kMetadata);
+    tell("broker-3", metadata_applied(metadata_end_, 1), kMetadata);
     metadata_end_ += 1;
     return decided;
 }
@@ -197,20 +141,8 @@ sim::EventId ToldTrial::elect(std::int32_t broker, std::int32_t epoch, Brokers i
 sim::EventId ToldTrial::append(std::int32_t broker, std::int64_t offset, std::int32_t epoch,
                                AppendedBy origin) {
     log_ends_[broker] = offset + 1;
-    return tell(broker_name(broker),
-                BatchAppended{.broker = broker,
-                              .topic_id = topic_id_,
-                              .base = offset,
-                              .end = offset + 1,
-                              .leader_epoch = epoch,
-                              .crc = static_cast<std::uint32_t>(1000 + 100 * epoch + offset),
-                              .bytes = 100,
-                              .origin = origin,
-                              .producer_id = std::nullopt,
-                              .producer_epoch = std::nullopt,
-                              .base_sequence = std::nullopt,
-                              .transactional = false,
-                              .control = false});
+    const auto crc = static_cast<std::uint32_t>(1000 + 100 * epoch + offset);
+    return tell_log(broker, log_of(broker).appended({offset, offset + 1, epoch, crc}, origin));
 }
 
 void ToldTrial::copy(std::int32_t broker, std::int64_t offset, std::int32_t epoch) {
@@ -218,45 +150,24 @@ void ToldTrial::copy(std::int32_t broker, std::int64_t offset, std::int32_t epoc
 }
 
 void ToldTrial::high_watermark(std::int32_t leader, std::int64_t to) {
-    tell(broker_name(leader), HighWatermarkMoved{.broker = leader,
-                                                 .topic_id = topic_id_,
-                                                 .from = high_watermarks_[leader],
-                                                 .to = to,
-                                                 .reason = HighWatermarkReason::kLeader});
+    tell_log(leader, log_of(leader).high_watermark_moved(high_watermarks_[leader], to));
     high_watermarks_[leader] = to;
 }
 
 void ToldTrial::flush(std::int32_t broker, std::int64_t to) {
-    tell(broker_name(broker),
-         RecoveryPointMoved{.broker = broker, .topic_id = topic_id_, .from = 0, .to = to});
+    tell_log(broker, log_of(broker).flushed(0, to));
 }
 
 sim::EventId ToldTrial::truncate(std::int32_t broker, std::int64_t to) {
     const std::int64_t from = std::exchange(log_ends_[broker], to);
     high_watermarks_[broker] = std::min(high_watermarks_[broker], to);
-    return tell(broker_name(broker), LogTruncated{.broker = broker,
-                                                  .topic_id = topic_id_,
-                                                  .from = from,
-                                                  .to = to,
-                                                  .log_start = 0,
-                                                  .high_watermark = high_watermarks_[broker],
-                                                  .recovery_point = 0});
+    return tell_log(broker, log_of(broker).truncated({from, to, high_watermarks_[broker]}));
 }
 
 sim::EventId ToldTrial::load(std::int32_t broker, std::int64_t end) {
     log_ends_[broker] = end;
     high_watermarks_[broker] = 0;
-    return tell(broker_name(broker), LogLoaded{.broker = broker,
-                                               .topic_id = topic_id_,
-                                               .path = partition_,
-                                               .log_start = 0,
-                                               .log_end = end,
-                                               .high_watermark = 0,
-                                               .recovery_point = 0,
-                                               .clean_shutdown = false,
-                                               .segments_scanned = 1,
-                                               .bytes_cut = 0,
-                                               .segments_cut = 0});
+    return tell_log(broker, log_of(broker).loaded({.log_end = end}));
 }
 
 void ToldTrial::lose_from(std::int32_t broker, std::int64_t offset) {
@@ -265,31 +176,8 @@ void ToldTrial::lose_from(std::int32_t broker, std::int64_t offset) {
     load(broker, offset);
 }
 
-void ToldTrial::delete_below(std::int64_t offset, LogStartReason reason) {
-    if (reason == LogStartReason::kRetention) {
-        tell("broker-1", SegmentDeleted{.broker = 1,
-                                        .topic_id = topic_id_,
-                                        .base = 0,
-                                        .end = offset,
-                                        .bytes = 100,
-                                        .largest_timestamp_ms = 0,
-                                        .now_ms = 0,
-                                        .reason = RetentionReason::kSize});
-    }
-    tell("broker-1",
-         LogStartMoved{
-             .broker = 1, .topic_id = topic_id_, .from = 0, .to = offset, .reason = reason});
-}
-
 void ToldTrial::compact(std::int32_t broker, std::int64_t end) {
-    tell(broker_name(broker), LogCleaned{.broker = broker,
-                                         .topic_id = topic_id_,
-                                         .base = 0,
-                                         .end = end,
-                                         .records_before = end,
-                                         .records_after = end - 1,
-                                         .bytes_before = 100 * end,
-                                         .bytes_after = 100 * (end - 1)});
+    tell_log(broker, log_of(broker).cleaned(end, end - 1));
 }
 
 void ToldTrial::damage_message(std::string_view sender, std::string_view receiver) {
@@ -297,12 +185,12 @@ void ToldTrial::damage_message(std::string_view sender, std::string_view receive
     const sim::NameId connection =
         trace_.intern(std::string(receiver) + ":40000-" + std::string(sender) + ":9092");
     trace_.emit(
-        now_, std::nullopt,
+        now(), std::nullopt,
         sim::FrameCorrupted{.rule = sim::RuleId(1), .connection = sim::ConnectionId(1), .bits = 1},
         {.changed = sim::Changed::kYes,
          .subjects = {{"connection", connection, 1, 2}},
          .message = message});
-    trace_.emit(now_, emitter(receiver),
+    trace_.emit(now(), emitter(receiver),
                 MessageReceived{.api = "Fetch",
                                 .side = MessageSide::kResponse,
                                 .peer = host(sender),
@@ -414,18 +302,6 @@ sim::EventId ToldTrial::read(const std::vector<std::int64_t>& records, std::int6
 
 void ToldTrial::read_end(std::int64_t end, std::int64_t from, const char* partition) {
     read({}, end, from, partition);
-}
-
-const Verdict& ToldTrial::finish(const std::vector<Expectation>& expectations) {
-    verdict_ = judge_.finish(expectations);
-    return *verdict_;
-}
-
-PropertyVerdict ToldTrial::about(Property property) {
-    if (!verdict_) finish();
-    const PropertyVerdict* found = verdict_->find(property);
-    if (!found) throw std::invalid_argument(std::string(to_string(property)));
-    return *found;
 }
 
 }  // namespace assize::checkers

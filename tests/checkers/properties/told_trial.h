@@ -8,21 +8,15 @@
 #include <string_view>
 #include <vector>
 
-#include "checkers/check.h"
-#include "model/facts.h"
-#include "sim/facts.h"
-#include "sim/trace.h"
-#include "tests/checkers/outcomes.h"
+#include "tests/checkers/judged_history.h"
 
 namespace assize::checkers {
 
 /// A trial that is told by hand, fact by fact, to a CheckerSet: brokers 1 to 3, which are voters of
 /// the quorum too, producers, consumers and a reader. It is about one partition, orders-0, unless
 /// said otherwise. Records are numbered: record n is the nth send of producer-1, "producer-1/n".
-class ToldTrial {
+class ToldTrial : public JudgedHistory {
 public:
-    static constexpr const char* kPartition = "orders-0";
-    static constexpr const char* kTopicId = "orders-id";
     using Brokers = std::vector<std::int32_t>;
 
     /// One topic with acks=all, min.insync.replicas=2, and no unclean elections. No replicas have
@@ -31,20 +25,11 @@ public:
 
     explicit ToldTrial(RunConfig setup = usual(), CheckerSetOptions options = {});
 
-    // --- Time, and what befalls processes.
+    // --- What befalls hosts.
 
-    void wait(sim::Duration duration) { now_ = now_ + duration; }
-    void start(std::string_view process);
-    void crash(std::string_view process);
-    void lose_power(std::string_view process);
-    void wipe(std::string_view process);
-    /// A bit flips in all files on the disk.
-    void rot(std::string_view process);
     /// The disk has that fault during a sync of orders-0.
     void strike_sync(std::string_view process, std::string_view effect = "lies");
     void jump_clock(std::string_view process, sim::Duration by);
-    void pause(std::string_view process);
-    void resume(std::string_view process);
 
     // --- The cluster.
 
@@ -82,7 +67,9 @@ public:
     sim::EventId load(std::int32_t broker, std::int64_t end);
     /// The broker loses power, and starts again without its records from that offset on.
     void lose_from(std::int32_t broker, std::int64_t offset);
-    void delete_below(std::int64_t offset, model::LogStartReason reason);
+    void delete_below(std::int64_t offset, model::LogStartReason reason) {
+        move_log_start(0, offset, reason);
+    }
     /// The broker removes one record from its log below `end`.
     void compact(std::int32_t broker, std::int64_t end);
 
@@ -122,16 +109,10 @@ public:
                       std::int64_t from = 0, const char* partition = kPartition);
     void read_end(std::int64_t end, std::int64_t from = 0, const char* partition = kPartition);
 
-    /// Ends the trial. Requires: once.
-    const Verdict& finish(const std::vector<Expectation>& expectations = {});
     /// The answer about one property; ends the trial.
-    PropertyVerdict about(Property property);
-    std::string status(Property property) { return in_short(about(property)); }
-    /// Returns the caveats that would explain a violation now. The trial goes on.
-    std::string caveats(Anomaly anomaly, Scope scope, sim::EventId at = kEndOfRun) const {
-        return caveats_for(judge_, anomaly, std::move(scope), at);
-    }
-    /// The same for the loss of a record that was written in that epoch; -1 if that is unknown.
+    PropertyVerdict about(Property property) { return verdict(property); }
+    /// Returns caveats() for the loss of a record that was written in that epoch; -1 if that is
+    /// unknown.
     std::string caveats_of_loss(std::int64_t offset, std::int32_t epoch = -1,
                                 const char* partition = kPartition) const {
         return caveats(Anomaly::kLostWrite, {partition, Range::of(offset), Range::of(epoch)});
@@ -139,61 +120,13 @@ public:
 
     static std::string value_of(std::int64_t n) { return "producer-1/" + std::to_string(n); }
 
-    template <class F>
-    sim::EventId tell(std::string_view process, const F& fact, const char* partition = nullptr,
-                      std::int64_t begin = 0, std::int64_t end = 1) {
-        const sim::NameId name = trace_.intern(partition ? partition : partition_);
-        return trace_.emit(
-            now_, emitter(process), fact,
-            {.changed = sim::Changed::kYes,
-             .subjects = {{"records", name, begin, end}, {"leader_epoch", name, 0, 1}}});
-    }
-    template <class F>
-    sim::EventId tell_about(std::string_view process, const F& fact, const sim::About& about) {
-        return trace_.emit(now_, emitter(process), fact, about);
-    }
-    sim::HostId host(std::string_view process);
-    CheckerSet& judge() { return judge_; }
-    sim::Trace& trace() { return trace_; }
-
 private:
-    sim::Emitter emitter(std::string_view process);
-
-    template <class F>
-    void world(const F& fact) {
-        trace_.emit(now_, std::nullopt, fact, {.changed = sim::Changed::kYes});
-    }
-
-    const char* partition_ = kPartition;
-    const char* topic_id_ = kTopicId;
-    std::map<std::string, std::uint32_t, std::less<>> processes_;
     std::map<std::int32_t, std::int64_t> log_ends_;
     std::map<std::int32_t, std::int64_t> high_watermarks_;
     std::int64_t metadata_end_ = 0;
     std::int32_t partition_epoch_ = 0;
     std::uint64_t messages_ = 0;
     std::optional<std::int32_t> leader_;  // As it was decided last.
-    sim::Trace trace_;
-    sim::Instant now_ = sim::Instant::origin();
-    CheckerSet judge_;
-    std::optional<Verdict> verdict_;
-};
-
-/// Gives the facts of a trial to a collector that is no part of its checkers.
-class Tap final : public sim::TraceSubscriber {
-public:
-    template <class Collector>
-    Tap(ToldTrial& trial, Collector& collector) : trace_(trial.trace()) {
-        router_.add(collector);
-        trace_.subscribe(*this);
-    }
-    ~Tap() override { trace_.unsubscribe(*this); }
-
-    void on_event(const sim::Event& event) override { router_.on_event(event); }
-
-private:
-    sim::Trace& trace_;
-    Router router_;
 };
 
 }  // namespace assize::checkers

@@ -1,7 +1,6 @@
 #include "tests/checkers/state/script.h"
 
 #include <fmt/format.h>
-#include <gtest/gtest.h>
 
 #include <cstdlib>
 #include <tuple>
@@ -10,18 +9,6 @@ namespace assize::checkers {
 
 using model::SendOutcome;
 
-struct Script::LedgerFeed final : sim::TraceSubscriber {
-    LedgerFeed(sim::Trace& of, ClusterHistory& history, state::Ledger& ledger) : trace(of) {
-        history.add_to(router);
-        router.add(ledger);
-        trace.subscribe(*this);
-    }
-    ~LedgerFeed() override { trace.unsubscribe(*this); }
-    void on_event(const sim::Event& event) override { router.on_event(event); }
-    sim::Trace& trace;
-    Router router;
-};
-
 RunConfig Script::with(ProducerSetup producer) {
     RunConfig setup;
     setup.topics = {
@@ -29,7 +16,7 @@ RunConfig Script::with(ProducerSetup producer) {
     setup.producers = {std::move(producer)};
     setup.consumers = {{.name = "consumer-1", .topics = {"orders"}}};
     for (std::int32_t id = 1; id < 4; ++id) {
-        setup.nodes.push_back({.id = id, .name = "broker-" + std::to_string(id)});
+        setup.nodes.push_back({.id = id, .name = broker_name(id)});
     }
     return setup;
 }
@@ -43,9 +30,11 @@ RunConfig Script::idempotent() {
 }
 
 Script::Script(RunConfig setup)
-    : judge_(std::move(setup), trace_),
-      ledger_(trace_, history_),
-      feed_(std::make_unique<LedgerFeed>(trace_, history_, ledger_)) {}
+    : JudgedHistory(std::move(setup), {}, sim::Duration::milliseconds(1)),
+      ledger_(trace_, history_) {
+    history_.add_to(feed_.router());
+    feed_.router().add(ledger_);
+}
 
 Script& Script::partition(std::string name) {
     partition_ = std::move(name);
@@ -59,7 +48,7 @@ Script& Script::producer(std::string name) {
 
 Script& Script::restart_producer() {
     die(producer_);
-    life_[producer_] += 1;
+    begin_next_life(producer_);
     return *this;
 }
 
@@ -189,16 +178,7 @@ sim::EventId Script::create_partition(std::int32_t partition) {
 }
 
 void Script::apply_metadata(std::int64_t offset) {
-    tell("broker-3",
-         model::MetadataApplied{.node = 3,
-                                .from = offset,
-                                .end = offset + 1,
-                                .epoch = 0,
-                                .snapshot = false,
-                                .epochs = {0},
-                                .epoch_begins = {offset},
-                                .digest = 7},
-         {});
+    tell("broker-3", metadata_applied(offset, 0), {});
 }
 
 sim::EventId Script::recreate_topic() {
@@ -228,19 +208,9 @@ sim::EventId Script::lead(std::int32_t broker, std::int32_t epoch, std::int64_t 
 sim::EventId Script::append(std::int32_t broker, std::uint64_t batch, std::int64_t base,
                             std::int32_t epoch, Altered altered) {
     const auto count = static_cast<std::int64_t>(batch_at(batch).sends.size());
-    model::BatchAppended fact{.broker = broker,
-                              .topic_id = topic_id_,
-                              .base = base,
-                              .end = base + count,
-                              .leader_epoch = epoch,
-                              .crc = crc_of(batch) + (altered == Altered::kNo ? 0 : 77),
-                              .bytes = 100,
-                              .origin = model::AppendedBy::kClient,
-                              .producer_id = std::nullopt,
-                              .producer_epoch = std::nullopt,
-                              .base_sequence = batch_at(batch).sequence,
-                              .transactional = false,
-                              .control = false};
+    const std::uint32_t crc = crc_of(batch) + (altered == Altered::kNo ? 0 : 77);
+    model::BatchAppended fact = log_of(broker).appended({base, base + count, epoch, crc});
+    fact.base_sequence = batch_at(batch).sequence;
     if (altered == Altered::kAsTold) fact.sent_crc = crc_of(batch);
     if (identity_) std::tie(fact.producer_id, fact.producer_epoch) = *identity_;
     if (transaction_) {
@@ -254,103 +224,39 @@ sim::EventId Script::append(std::int32_t broker, std::uint64_t batch, std::int64
 sim::EventId Script::copy(std::int32_t broker, std::uint64_t batch, std::int64_t base,
                           std::int32_t epoch) {
     const auto count = static_cast<std::int64_t>(batch_at(batch).sends.size());
-    return tell_log(broker, model::BatchAppended{.broker = broker,
-                                                 .topic_id = topic_id_,
-                                                 .base = base,
-                                                 .end = base + count,
-                                                 .leader_epoch = epoch,
-                                                 .crc = crc_of(batch),
-                                                 .bytes = 100,
-                                                 .origin = model::AppendedBy::kReplication,
-                                                 .producer_id = std::nullopt,
-                                                 .producer_epoch = std::nullopt,
-                                                 .base_sequence = std::nullopt,
-                                                 .transactional = false,
-                                                 .control = false});
+    return tell_log(broker, log_of(broker).appended({base, base + count, epoch, crc_of(batch)},
+                                                    model::AppendedBy::kReplication));
 }
 
 sim::EventId Script::control(std::int32_t broker, std::int64_t offset) {
-    return tell_log(broker, model::BatchAppended{.broker = broker,
-                                                 .topic_id = topic_id_,
-                                                 .base = offset,
-                                                 .end = offset + 1,
-                                                 .leader_epoch = 0,
-                                                 .crc = 5,
-                                                 .bytes = 100,
-                                                 .origin = model::AppendedBy::kCoordinator,
-                                                 .producer_id = std::nullopt,
-                                                 .producer_epoch = std::nullopt,
-                                                 .base_sequence = std::nullopt,
-                                                 .transactional = true,
-                                                 .control = true});
+    model::BatchAppended fact =
+        log_of(broker).appended({offset, offset + 1, 0, 5}, model::AppendedBy::kCoordinator);
+    fact.transactional = fact.control = true;
+    return tell_log(broker, fact);
 }
 
 sim::EventId Script::high_watermark(std::int32_t broker, std::int64_t to) {
-    return tell_log(broker,
-                    model::HighWatermarkMoved{.broker = broker,
-                                              .topic_id = topic_id_,
-                                              .from = 0,
-                                              .to = to,
-                                              .reason = model::HighWatermarkReason::kLeader});
+    return tell_log(broker, log_of(broker).high_watermark_moved(0, to));
 }
 
 sim::EventId Script::truncate(std::int32_t broker, std::int64_t from, std::int64_t to) {
-    return tell_log(broker, model::LogTruncated{.broker = broker,
-                                                .topic_id = topic_id_,
-                                                .from = from,
-                                                .to = to,
-                                                .log_start = 0,
-                                                .high_watermark = 0,
-                                                .recovery_point = 0});
+    return tell_log(broker, log_of(broker).truncated({from, to}));
 }
 
 sim::EventId Script::create_log(std::int32_t broker) {
-    return tell_log(
-        broker, model::LogCreated{
-                    .broker = broker, .topic_id = topic_id_, .log_start = 0, .path = partition_});
+    return tell_log(broker, log_of(broker).created());
 }
 
 sim::EventId Script::load(std::int32_t broker, std::int64_t end) {
-    return tell_log(broker, model::LogLoaded{.broker = broker,
-                                             .topic_id = topic_id_,
-                                             .path = partition_,
-                                             .log_start = 0,
-                                             .log_end = end,
-                                             .high_watermark = 0,
-                                             .recovery_point = 0,
-                                             .clean_shutdown = false,
-                                             .segments_scanned = 1,
-                                             .bytes_cut = 0,
-                                             .segments_cut = 0});
+    return tell_log(broker, log_of(broker).loaded({.log_end = end}));
 }
 
 void Script::compact_follower(std::int64_t end) {
-    tell_log(2, model::LogCleaned{.broker = 2,
-                                  .topic_id = topic_id_,
-                                  .base = 0,
-                                  .end = end,
-                                  .records_before = end,
-                                  .records_after = end - 1,
-                                  .bytes_before = 200,
-                                  .bytes_after = 100});
+    tell_log(2, log_of(2).cleaned(end, end - 1));
 }
 
 sim::EventId Script::delete_below(std::int64_t offset, model::LogStartReason reason) {
-    std::int64_t& start = log_start_[partition_];
-    const std::int64_t from = std::exchange(start, offset);
-    if (reason == model::LogStartReason::kRetention) {
-        tell_log(1, model::SegmentDeleted{.broker = 1,
-                                          .topic_id = topic_id_,
-                                          .base = from,
-                                          .end = offset,
-                                          .bytes = 100,
-                                          .largest_timestamp_ms = 0,
-                                          .now_ms = 0,
-                                          .reason = model::RetentionReason::kSize});
-    }
-    return tell_log(
-        1, model::LogStartMoved{
-               .broker = 1, .topic_id = topic_id_, .from = from, .to = offset, .reason = reason});
+    return move_log_start(std::exchange(log_start_[partition_], offset), offset, reason);
 }
 
 void Script::write(std::uint64_t batch, std::int64_t base) {
@@ -445,25 +351,6 @@ sim::EventId Script::final_read_ended(std::int64_t from, std::int64_t end) {
 
 // --- The end.
 
-const Verdict& Script::finish() {
-    if (!verdict_) verdict_ = judge_.finish({});
-    return *verdict_;
-}
-
-const PropertyVerdict& Script::verdict(Property property) {
-    const PropertyVerdict* found = finish().find(property);
-    if (!found) {
-        ADD_FAILURE() << "no property " << to_string(property);
-        static const PropertyVerdict kNothing{.name = "?", .reason = ""};
-        return kNothing;
-    }
-    return *found;
-}
-
-const std::vector<GroupSummary>& Script::groups() {
-    return finish().groups;
-}
-
 state::SendFate Script::fate(std::int64_t number) const {
     const state::SendRef send = ledger_.sends().find(value_of(number));
     return ledger_.record_index().row_of(send).fate;
@@ -482,16 +369,8 @@ std::vector<sim::Subject> Script::sends_in(std::uint64_t batch) {
 std::uint32_t Script::crc_of(std::uint64_t batch) {
     const auto base = static_cast<std::uint32_t>(trace_.intern(producer_).value());
     const auto epoch = static_cast<std::uint32_t>(identity_ ? identity_->second : 0);
-    return 1'000'000 * (base + 1) + 100'000 * epoch + 1000 * life_[producer_] +
+    return 1'000'000 * (base + 1) + 100'000 * epoch + 1000 * restarts_of(producer_) +
            static_cast<std::uint32_t>(batch);
-}
-
-sim::ProcessId Script::process(std::string_view name) {
-    const auto found = processes_.find(name);
-    if (found != processes_.end()) return found->second;
-    const sim::ProcessId id(static_cast<std::uint32_t>(processes_.size()));
-    trace_.add_process(name);
-    return processes_.emplace(std::string(name), id).first->second;
 }
 
 }  // namespace assize::checkers

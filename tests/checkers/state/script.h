@@ -8,12 +8,8 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/check.h"
 #include "checkers/state/ledger.h"
-#include "model/facts.h"
-#include "sim/facts.h"
-#include "sim/trace.h"
-#include "tests/checkers/outcomes.h"
+#include "tests/checkers/judged_history.h"
 
 namespace assize::checkers {
 
@@ -21,7 +17,7 @@ namespace assize::checkers {
 /// in which batches, what leaders wrote, what readers were given. Sends are numbers: 41 is
 /// "producer-1/41". Batches are numbers, too. Unless said otherwise it is about orders-0, and
 /// broker 1 leads it in epoch 0.
-class Script {
+class Script : public JudgedHistory {
 public:
     /// A record that is read: at which offset, and which send's.
     struct Read {
@@ -128,43 +124,19 @@ public:
 
     // --- The end.
 
-    /// The answer about one property. Nothing may be told afterwards.
-    const PropertyVerdict& verdict(Property property);
-    std::string status(Property property) { return in_short(verdict(property)); }
-    /// Returns the caveats that would explain a violation now.
-    std::string caveats(Anomaly anomaly, Scope scope, sim::EventId at = kEndOfRun) const {
-        return caveats_for(judge_, anomaly, std::move(scope), at);
-    }
     const state::Ledger& ledger() const { return ledger_; }
     state::SendFate fate(std::int64_t number) const;
 
     /// The records that groups processed, repeated and skipped. Nothing may be told afterwards.
-    const std::vector<GroupSummary>& groups();
-
-    /// The answer about the run. Nothing may be told afterwards.
-    const Verdict& finish();
+    const std::vector<GroupSummary>& groups() { return finish().groups; }
 
     /// A fact of a process, a millisecond after the last one.
     template <class F>
     sim::EventId tell(std::string_view name, const F& fact,
                       const std::vector<sim::Subject>& subjects,
                       std::optional<sim::MessageId> message = std::nullopt) {
-        now_ = now_ + sim::Duration::milliseconds(1);
-        const auto life = life_.find(std::string(name));
-        const sim::IncarnationId incarnation(life == life_.end() ? 1 : life->second + 1);
-        return trace_.emit(now_, sim::Emitter{process(name), incarnation}, fact,
-                           {.changed = sim::Changed::kYes,
-                            .subjects = subjects,
-                            .causes = {},
-                            .message = message});
-    }
-
-    /// A fact of a broker about its log of the partition.
-    template <class F>
-    sim::EventId tell_log(std::int32_t broker, const F& fact) {
-        const sim::NameId name = trace_.intern(partition_);
-        return tell("broker-" + std::to_string(broker), fact,
-                    {{"records", name, 0, 1}, {"leader_epoch", name, 0, 1}});
+        return tell_about(
+            name, fact, {.changed = sim::Changed::kYes, .subjects = subjects, .message = message});
     }
 
 protected:
@@ -177,11 +149,10 @@ protected:
     void set_transaction(std::optional<InTransaction> transaction) { transaction_ = transaction; }
     const std::string& producer_name() const { return producer_; }
 
-    void pass(sim::Duration time) { now_ = now_ + time; }
+    void pass(sim::Duration time) { wait(time); }
     const RunState& run_state() const { return judge_.run_state(); }
-    sim::Trace& trace() { return trace_; }
     const std::string& partition_name() const { return partition_; }
-    void begin_next_life(std::string_view process) { life_[std::string(process)] += 1; }
+    void begin_next_life(std::string_view process) { restarts_of(process) += 1; }
     std::string value_of(std::int64_t number) const {
         return producer_ + "/" + std::to_string(number);
     }
@@ -193,32 +164,24 @@ private:
         std::optional<std::int64_t> sequence = std::nullopt;
     };
 
-    Batch& batch_at(std::uint64_t batch) { return batches_[{producer_, life_[producer_], batch}]; }
+    Batch& batch_at(std::uint64_t batch) {
+        return batches_[{producer_, restarts_of(producer_), batch}];
+    }
     std::vector<sim::Subject> sends_in(std::uint64_t batch);
     std::uint32_t crc_of(std::uint64_t batch);
     void decide_alone(std::int32_t broker, std::int32_t epoch);
     sim::EventId state_sent(std::uint64_t batch);
-    sim::ProcessId process(std::string_view name);
 
-    sim::Trace trace_;
-    sim::Instant now_ = sim::Instant::origin();
-    std::map<std::string, sim::ProcessId, std::less<>> processes_;
-    std::string partition_ = "orders-0";
-    std::string topic_id_ = "orders-id";
     std::string producer_ = "producer-1";
     std::int32_t receiver_ = 1;
-    std::map<std::string, std::uint32_t> life_;
     std::map<std::tuple<std::string, std::uint32_t, std::uint64_t>, Batch> batches_;
     std::map<std::pair<std::string, std::int64_t>, std::optional<std::string>> keys_;
     std::map<std::string, std::int64_t> log_start_;
-    CheckerSet judge_;
     ClusterHistory history_{trace_};
     state::Ledger ledger_;
-    struct LedgerFeed;
-    std::unique_ptr<sim::TraceSubscriber> feed_;
+    Tap feed_{*this};
     std::optional<InTransaction> transaction_;
     std::optional<std::pair<std::int64_t, std::int64_t>> identity_;
-    std::optional<Verdict> verdict_;
 };
 
 }  // namespace assize::checkers

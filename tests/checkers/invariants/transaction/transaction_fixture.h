@@ -23,12 +23,7 @@ protected:
     /// Writes the state, and commits its record.
     void state(const State& state) {
         write(state);
-        told.tell(1,
-                  HighWatermarkMoved{.broker = 1,
-                                     .topic_id = "states",
-                                     .from = written_ - 1,
-                                     .to = written_,
-                                     .reason = HighWatermarkReason::kLeader},
+        told.tell(1, ToldLog{1, "states", ""}.high_watermark_moved(written_ - 1, written_),
                   "__transaction_state-0");
     }
     void write(const State& state) {
@@ -89,14 +84,7 @@ protected:
     /// Broker 2 copies the first record of a transaction, and after a compaction the third batch.
     bool differs_after_copy(bool with_marker) {
         batch({.broker = 2, .base = 0}, 0, 0, true, false);
-        told.tell(1, LogCleaned{.broker = 1,
-                                .topic_id = Told::kTopicId,
-                                .base = 0,
-                                .end = 2,
-                                .records_before = 2,
-                                .records_after = 0,
-                                .bytes_before = 200,
-                                .bytes_after = 0});
+        told.tell(1, told.log_of(1).cleaned(2, 0));
         if (with_marker) append_at_replaced_leader(1, 0, true);
         batch({.broker = 2, .base = 2}, 0, 0, true, false);
         return told.trackers().divergences.first_in("orders-0") != nullptr;
@@ -185,20 +173,15 @@ private:
     }
     void batch(const Place& place, std::int32_t written_in, std::int64_t epoch, bool transactional,
                bool control) {
-        told.tell(place.broker,
-                  BatchAppended{.broker = place.broker,
-                                .topic_id = Told::kTopicId,
-                                .base = place.base,
-                                .end = place.base + place.records,
-                                .leader_epoch = written_in,
-                                .crc = static_cast<std::uint32_t>(place.base + 1),
-                                .bytes = 100,
-                                .origin = control ? AppendedBy::kCoordinator : AppendedBy::kClient,
-                                .producer_id = 7,
-                                .producer_epoch = epoch,
-                                .base_sequence = std::nullopt,
-                                .transactional = transactional,
-                                .control = control});
+        const auto crc = static_cast<std::uint32_t>(place.base + 1);
+        const ToldLog::Batch records{place.base, place.base + place.records, written_in, crc};
+        BatchAppended fact = told.log_of(place.broker).appended(records);
+        if (control) fact.origin = AppendedBy::kCoordinator;
+        fact.producer_id = 7;
+        fact.producer_epoch = epoch;
+        fact.transactional = transactional;
+        fact.control = control;
+        told.tell(place.broker, fact);
     }
 
     std::int64_t written_ = 0;

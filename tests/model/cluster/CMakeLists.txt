@@ -3,6 +3,7 @@ assize_test(
   LABEL model
   SOURCES
   acls_test.cpp
+  bad_input_test.cpp
   config_test.cpp
   death_test.cpp
   disk_test.cpp

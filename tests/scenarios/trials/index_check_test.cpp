@@ -1,4 +1,4 @@
-#include "tests/model/cluster/trials/index_check.h"
+#include "tests/scenarios/trials/index_check.h"
 
 #include <gtest/gtest.h>
 
@@ -52,7 +52,7 @@ Texts wrong_with(const Bytes& index, const Bytes& time_index) {
         write(fiber, "00000000000000000005.log", batch(6, 90));
         write(fiber, "00000000000000000005.index", index);
         write(fiber, "00000000000000000005.timeindex", time_index);
-        wrong = check_indexes(fiber, "/logs");
+        wrong = check_indexes(fiber.host().disk(), "/logs");
     });
     simulation.run_until_idle();
     return wrong;

@@ -1,10 +1,7 @@
 assize_test(
-  model_cluster_trials_test
-  LABEL model
+  scenarios_trials_test
+  LABEL scenarios
   SOURCES
-  bad_input_test.cpp
-  client_history.cpp
-  client_history_test.cpp
   death_trials_test.cpp
   disk_trials_test.cpp
   election_trials_test.cpp
@@ -13,7 +10,7 @@ assize_test(
   partition_trials_test.cpp
   storm_trials_test.cpp
   trial.cpp
-  try_seeds.cpp
   DEPENDS
-  assize::checkers
-  assize::model)
+  assize::scenarios
+  SLOW
+  "*Sweep.*")

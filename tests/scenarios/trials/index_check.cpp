@@ -1,16 +1,13 @@
-#include "tests/model/cluster/trials/index_check.h"
+#include "tests/scenarios/trials/index_check.h"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
-#include <span>
 
 #include "model/wire/batch_range.h"
 #include "model/wire/big_endian.h"
-#include "sim/disk/disk.h"
-#include "sim/host.h"
 
 namespace assize::model {
 
@@ -93,33 +90,21 @@ void check_time_index(const sim::Disk& disk, const Segment& segment,
     }
 }
 
-std::vector<std::string> names_in(sim::Fiber& fiber, const std::string& path) {
-    return fiber.host().disk().list(fiber, path).value_or(std::vector<std::string>());
-}
-
-void check_log(sim::Fiber& fiber, const std::string& path, std::vector<std::string>& wrong) {
-    constexpr std::string_view kLog = ".log";
-    const sim::Disk& disk = fiber.host().disk();
-    for (const std::string& name : names_in(fiber, path)) {
-        if (!name.ends_with(kLog)) continue;
-        const std::string stem = name.substr(0, name.size() - kLog.size());
-        const Segment segment = read_segment(disk, path + "/" + stem, std::stoll(stem));
-        check_offset_index(disk, segment, wrong);
-        check_time_index(disk, segment, wrong);
-    }
-}
-
 }  // namespace
 
-std::vector<std::string> check_indexes(sim::Fiber& fiber, std::string_view log_directory) {
+std::vector<std::string> check_indexes(const sim::Disk& disk, std::string_view log_directory) {
+    constexpr std::string_view kLog = ".log";
     std::vector<std::string> wrong;
-    const std::string root(log_directory);
-    for (const std::string& name : names_in(fiber, root)) {
-        const std::string path = root + "/" + name;
-        const auto status = fiber.host().disk().stat(path);
-        const bool is_log = status && status->kind == sim::PathKind::kDirectory &&
-                            !name.ends_with("-delete") && !name.ends_with("-stray");
-        if (is_log) check_log(fiber, path, wrong);
+    for (const std::string& path : disk.paths_below(log_directory)) {
+        const std::size_t slash = path.rfind('/');
+        const std::string folder = path.substr(0, slash);
+        if (!path.ends_with(kLog) || folder.ends_with("-delete") || folder.ends_with("-stray")) {
+            continue;
+        }
+        const Segment segment = read_segment(disk, path.substr(0, path.size() - kLog.size()),
+                                             std::stoll(path.substr(slash + 1)));
+        check_offset_index(disk, segment, wrong);
+        check_time_index(disk, segment, wrong);
     }
     return wrong;
 }

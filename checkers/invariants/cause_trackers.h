@@ -10,36 +10,42 @@
 
 namespace assize::checkers {
 
-/// The trackers of Kafka's known bugs, as the white box sees them. The invariants recognise no bug
-/// themselves; checkers/caveats/trackers/ implements this interface.
+/// The interface through which the WhiteBox calls the trackers of Kafka's known bugs. The invariant
+/// checkers do not recognize any bug themselves. The code in checkers/caveats/trackers/ implements
+/// this interface.
 ///
-/// A run may stop at its first unexplained violation, so these trackers must see an event before
-/// the white box reports a violation at that event.
+/// A run may stop at its first unexplained violation. The trackers must therefore see an event
+/// before the WhiteBox reports a violation at that event.
 class CauseTrackers {
 public:
     virtual ~CauseTrackers() = default;
 
-    /// Adds the handlers that get an event before the logs and the loss oracle show it.
+    /// Adds the handlers that receive an event before the checkers' copies of the logs and the loss
+    /// oracle are updated for the event.
     virtual void add_before_logs(Router& router) = 0;
-    /// Adds the handlers that get an event when the logs show it, before transactions are checked.
+    /// Adds the handlers that receive an event after the checkers' copies of the logs are updated,
+    /// but before transactions are checked.
     virtual void add_after_logs(Router& router) = 0;
-    /// Called when the loss oracle has a new committed state of the partition.
+    /// Called after the loss oracle has received a new committed state of the partition.
     virtual void on_in_force(const PartitionShadow& partition) = 0;
 
-    /// A known reason why an eligible replica may lack committed records.
+    /// A known reason why a replica that can be elected may be missing committed records.
     struct Shortfall {
         Loss::Cause cause;
-        std::int64_t from;          // The first offset that the replica may lack.
-        bool deletes_logs = false;  // The logs of the whole ISR are about to be deleted.
+        std::int64_t from;          // The first offset that the replica may be missing.
+        bool deletes_logs = false;  // True if all ISR members are about to delete their logs.
     };
-    /// Called with the leader and the ISR of a committed state, before it is in force.
+    /// Returns a known reason why a new committed state with this leader and ISR may lose records.
+    /// Called before the state takes effect.
     virtual std::optional<Shortfall> shortfall_of(const PartitionShadow& partition,
                                                   std::optional<std::int32_t> leader,
                                                   const std::set<std::int32_t>& isr) const = 0;
-    /// Returns a known reason why the next state may add a tainted replica to the ISR.
+    /// Returns a known reason why the next state may add a tainted replica to the ISR. A replica is
+    /// tainted if a fault may have removed its records.
     virtual std::optional<Loss::Cause> why_tainted_may_join(const PartitionShadow& partition,
                                                             std::int32_t leader_epoch) const = 0;
-    /// Returns null if there is no known reason why the log of the replica may differ.
+    /// Returns a known reason why the replica's log may differ from the committed records, or null
+    /// if no reason is known.
     virtual const UndetectedDivergence* divergence_of(const PartitionShadow& partition,
                                                       std::int32_t broker) const = 0;
 };

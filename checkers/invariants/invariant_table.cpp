@@ -6,7 +6,7 @@
 
 namespace assize::checkers {
 
-// The namespace keeps the enumerators from the other files of the unit.
+// This namespace hides the enumerators from other files in the same translation unit.
 namespace invariant_table {
 
 using enum Anomaly;
@@ -198,7 +198,7 @@ constexpr auto kRows = std::to_array<InvariantRow>({
     {kZabStateIsDurable, "B7", Property::kQuorumProtocol, kRoleInvariant,
      "a server keeps its synced transactions, and its epochs never decrease"},
 });
-// An enumerator is the index of its row.
+// The value of each enumerator must equal the index of its row.
 static_assert(std::ranges::is_sorted(kRows, {}, &InvariantRow::invariant));
 static_assert(kRows.back().invariant == static_cast<Invariant>(kRows.size() - 1));
 

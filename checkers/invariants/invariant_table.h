@@ -10,7 +10,8 @@
 
 namespace assize::checkers {
 
-/// The rules that the white box checks inside the nodes. Source: docs/kafka/invariants.md.
+/// The rules about the internal state of the nodes. The WhiteBox checks these rules.
+/// Source: docs/kafka/invariants.md.
 // clang-format off
 enum class Invariant : std::uint8_t {
     // Logs.
@@ -49,13 +50,13 @@ enum class Invariant : std::uint8_t {
     kZabKeepsCommitted, kZabAppliesInOrder, kZabStateIsDurable,
 };
 // clang-format on
-/// Users see these names, such as "one_leader_per_epoch".
+/// Users see the enumerators under names such as "one_leader_per_epoch".
 ENUM_NAMES(Invariant);
 
 /// A row of the table of invariants.
 struct InvariantRow {
     Invariant invariant;
-    std::string_view id;  // The short id that older verdicts and documents use, such as "R6".
+    std::string_view id;  // The short id that older verdicts and documents use.
     Property property;    // The guarantee that a violation breaks.
     Anomaly anomaly;      // The kind of violation, which decides the caveats that can explain it.
     std::string_view meaning;

@@ -15,29 +15,31 @@ namespace assize::checkers {
 /// A violation of an invariant, with the events that show it.
 struct InvariantViolation {
     Invariant invariant;
-    std::string about;  // The partition or node.
+    std::string about;  // The partition or node that the violation is about.
     std::string expected;
     std::string observed;
-    std::vector<sim::EventId> witnesses;  // In order; the last one shows the violation.
+    /// The events that show the violation, oldest first. The violation occurred at the last event.
+    std::vector<sim::EventId> witnesses;
     sim::EventId seen_at;
-    std::vector<WitnessStep> causes = {};  // Earlier events that led to it.
-    std::string partition = {};            // The log that it is about, if there is one.
-    std::int64_t producer_id = -1;         // The same.
+    std::vector<WitnessStep> causes = {};  // Earlier events that led to the violation.
+    std::string partition = {};            // The affected partition, if there is one.
+    std::int64_t producer_id = -1;         // The affected producer id, or -1.
 };
 
-/// Returns "logs_match of orders-0: <meaning>: expected ..., observed ... (events 3, 17)".
+/// Formats a violation, for example:
+/// "logs_match of orders-0: <meaning>: expected ..., observed ... (events 3, 17)".
 std::string to_string(const InvariantViolation& violation);
 
 /// The part of the cluster that a violation is about.
 struct ViolationAbout {
-    std::string text;            // "group billing"
-    std::string partition = {};  // The log that it is about, if there is one.
+    std::string text;            // For example, "group billing".
+    std::string partition = {};  // The affected partition, if there is one.
     std::int64_t producer_id = -1;
 };
 ViolationAbout about_partition(std::string_view partition);
 ViolationAbout about_replica(const std::string& partition, std::int32_t broker);
 
-/// Collects violations, at most `kMaxEach` for each invariant and partition.
+/// Collects violations. Keeps at most `kMaxEach` violations for each invariant and partition.
 class Violations {
 public:
     static constexpr std::size_t kMaxEach = 20;
@@ -49,7 +51,8 @@ public:
     void set_event(sim::EventId event) { event_ = event; }
     sim::EventId event() const { return event_; }
 
-    /// Adds a violation at the current event, which need not be among the `witnesses`.
+    /// Adds a violation at the current event. `witnesses` lists the earlier events that show the
+    /// violation. The current event is added to that list automatically.
     void add(Invariant invariant, ViolationAbout about, std::string expected, std::string observed,
              std::vector<sim::EventId> witnesses = {}, std::vector<WitnessStep> causes = {});
 

@@ -36,7 +36,8 @@ WhiteBox::~WhiteBox() {
 void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate) {
     zookeeper_.emplace(setup, trace_, processes_, shadows_, partitions_, violations_,
                        [this, restate = std::move(restate)](const sim::Event& event) {
-                           // No coordinator knows of the offsets in znodes.
+                           // Offset events do not go to the checkers, because no coordinator knows
+                           // the offsets in znodes.
                            if (KafkaZnodes::is_decision(event)) router_.on_event(event);
                            if (restate) restate(event);
                        });
@@ -63,7 +64,7 @@ void WhiteBox::add_checkers() {
     if (trackers_) trackers_->add_before_logs(router_);
     router_.add(damage_);
     if (!zookeeper_) router_.add<&WhiteBox::note_losses_of_quorum>(*this);
-    // The loss oracle must handle an event before the checkers that need it.
+    // The loss oracle must handle an event before the checkers that query the oracle.
     router_.add(losses_);
     router_.add(replication_);
     router_.add(producers_);
@@ -117,7 +118,7 @@ void WhiteBox::note_losses_of_quorum(const DiskDamageEvents& event) {
         const bool is_metadata = hit.partition->label == kMetadataLabel;
         const bool is_wiped = processes_.node(model::BrokerId(hit.broker)).wiped_at == event.id;
         if (!is_metadata || is_wiped) continue;
-        // A single voter also counts records that it has not synced yet.
+        // A single voter also commits records that it has not synced yet.
         const auto voters = std::ranges::count_if(
             hit.partition->replicas, [&](const auto& log) { return quorum_.is_voter(log.first); });
         if (hit.was_durable || voters == 1) quorum_.lost_synced(hit.broker);

@@ -31,17 +31,18 @@
 
 namespace assize::checkers {
 
-/// Checks each fact of a run with the invariants of logs, replication, the metadata quorum or
-/// ZooKeeper, consumer groups, producers and transactions. Must get all facts from the first one
-/// on.
+/// Checks every event of a run against the invariants of logs, replication, the metadata quorum or
+/// ZooKeeper, consumer groups, producers and transactions. This object must receive all events from
+/// the start of the run. Each event takes O(log n) time.
 ///
-/// Memory: 56 bytes for each batch that a leader wrote. For each replica, the epochs of its
-/// offsets, 32 bytes for the position of each batch, and 24 bytes for each batch of an idempotent
-/// producer. A fact takes O(log n) time.
+/// Memory: 56 bytes for each batch that a leader wrote. In addition, each replica needs 32 bytes
+/// for the position of each batch, 24 bytes for each batch of an idempotent producer, and space for
+/// the epochs of its offsets.
 class WhiteBox final : public sim::TraceSubscriber {
 public:
-    /// Subscribes to the trace. `on_violation` is called at once, and may stop the run. Requires:
-    /// `trace` outlives this object.
+    /// Subscribes to the trace. `on_violation` is called as soon as a violation is found, and may
+    /// stop the run.
+    /// Requires: `trace` outlives this object.
     explicit WhiteBox(sim::Trace& trace, Violations::Callback on_violation = {});
     ~WhiteBox() override;
     WhiteBox(const WhiteBox&) = delete;
@@ -50,47 +51,54 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override { return !router_.has_routes(run.kind); }
 
-    /// Takes the place of on_event() if nodes are not seen. It checks nothing.
+    /// Replaces on_event() if the nodes' internal events are not available. This function only
+    /// tracks the partition states, and checks nothing.
     void on_view(const LossOracle::ViewEvents& event) { losses_.on_view(event); }
 
     /// Returns all violations, ordered by time.
     const std::vector<InvariantViolation>& violations() const { return violations_.all(); }
-    /// Returns null if all invariants held.
+    /// Returns the first violation, or null if all invariants held.
     const InvariantViolation* first_violation() const {
         return violations().empty() ? nullptr : &violations().front();
     }
 
-    /// Checks ZooKeeper in place of KRaft. `restate` gets the facts that KafkaZnodes restates,
-    /// after this object. Requires: no event was given yet; `setup` outlives this object.
+    /// Enables the checks for ZooKeeper instead of the checks for KRaft. KafkaZnodes translates
+    /// znode changes into events, and `restate` receives each such event after this object.
+    /// Requires: This object has not received any event yet, and `setup` outlives this object.
     void use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate = {});
-    /// Returns true if the checkers get this fact from the znodes, and must ignore the event.
+    /// Returns true if the checkers must ignore this event, because they get the same information
+    /// from the znodes.
     bool is_superseded(const sim::Event& event) const {
         return zookeeper_ && KafkaZnodes::is_decision(event);
     }
 
-    /// Lets the trackers of known bugs see the events. Requires: no event was given yet.
+    /// Passes the events to the trackers of known bugs.
+    /// Requires: This object has not received any event yet.
     void set_trackers(CauseTrackers& trackers);
-    /// Sets the rule for allowed unclean elections. Without one, all are allowed.
+    /// Sets the rule that says which unclean elections are allowed. By default, all are allowed.
     void set_unclean_rule(LossOracle::UncleanRule rule) {
         losses_.set_unclean_rule(std::move(rule));
     }
     /// Calls LossOracle::enable_elr().
     void enable_elr() { losses_.enable_elr(); }
-    /// Enables the checks that need settings. Requires: `setup` outlives this object.
+    /// Enables the checks that depend on the run's settings.
+    /// Requires: `setup` outlives this object.
     void set_config(const RunConfig& setup);
-    /// Sets the rule for topics that may be compacted. Without one, all may.
+    /// Sets the rule that says which topics may be compacted. By default, all may be compacted.
     void set_compaction_rule(LogChecker::CompactionRule rule) {
         logs_.set_compaction_rule(std::move(rule));
     }
     /// Returns the committed and the lost records, as of the last event.
     const LossOracle& losses() const { return losses_; }
-    /// Returns the history of the cluster, which this object updates before it checks an event.
+    /// Returns the history of the cluster. This object updates the history before it checks an
+    /// event.
     const ClusterHistory& history() const { return history_; }
     ClusterHistory& history() { return history_; }
     const KraftChecker& quorum() const { return quorum_; }
-    /// Returns null with KRaft.
+    /// Returns the ZooKeeper checkers, or null if the cluster uses KRaft.
     const ZooKeeperChecker* zookeeper() const { return zookeeper_ ? &*zookeeper_ : nullptr; }
-    /// Returns nothing unless a fault made the quorum or the ensemble lose committed metadata.
+    /// Returns the election in which the KRaft quorum or ZooKeeper lost committed metadata because
+    /// of a fault. Returns std::nullopt if no metadata was lost.
     const std::optional<FatalElection>& metadata_lost() const {
         return zookeeper_ ? zookeeper_->zab().metadata_lost() : quorum_.metadata_lost();
     }
@@ -98,7 +106,7 @@ public:
     const OpenTransactionChecker& open_transactions() const { return open_transactions_; }
     /// Returns the records that faults may have removed from logs, as of the last event.
     const LogDamage& damage() const { return damage_; }
-    /// Sets the retention limits. Without them, brokers may delete any old records.
+    /// Sets the retention limits. If no limits are set, brokers may delete any old records.
     void set_retention_rule(RetentionChecker::Rule rule) { retention_.set_rule(std::move(rule)); }
     /// Returns the records that retention and DeleteRecords have deleted.
     const RetentionChecker& retention() const { return retention_; }

@@ -16,7 +16,7 @@ namespace {
 
 using Step = std::pair<std::string_view, std::string_view>;
 
-/// The state changes of a classic group. Any state may also change to Dead.
+/// The allowed state changes of a classic group. In addition, any state may change to Dead.
 /// Source: docs/kafka/rules.md#classic-groups.
 constexpr auto kClassicSteps = std::to_array<Step>({
     {"Empty", "PreparingRebalance"},
@@ -49,7 +49,8 @@ void GroupChecker::on_event(const Events& event) {
                       take(event.as<CommittedOffsetRemoved>()));
 }
 
-/// Drops the groups of a coordinator. After loading, it reports all groups that it still has.
+/// Forgets the groups that a coordinator had in one partition of __consumer_offsets. After the
+/// coordinator has loaded the partition, it reports all groups that still exist.
 void GroupChecker::forget_groups(sim::ProcessId coordinator, std::string_view partition) {
     std::erase_if(groups_, [&](const auto& entry) {
         return entry.first.first == coordinator &&
@@ -57,8 +58,8 @@ void GroupChecker::forget_groups(sim::ProcessId coordinator, std::string_view pa
     });
 }
 
-/// The new protocol assigns partitions by topic id: those of an earlier topic of that name are
-/// others.
+/// Forgets the assigned partitions of an earlier topic with this name. The new protocol assigns
+/// partitions by topic id, so these partitions are unrelated to the new topic's partitions.
 void GroupChecker::forget_assignments(std::string_view topic) {
     for (auto& [key, group] : groups_) {
         if (group.is_classic()) continue;
@@ -78,8 +79,9 @@ void GroupChecker::violate(Invariant invariant, const Group& group, std::string 
 // --- States and generations.
 
 void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
-    // A coordinator drops a new classic group without a fact, if its first record is refused.
-    // Its first join phase can end before that, if group.initial.rebalance.delay.ms is short.
+    // If the first record of a new classic group is rejected, the coordinator drops the group
+    // without emitting an event. The group's first join phase can end before the rejection if
+    // group.initial.rebalance.delay.ms is short.
     // Source: GroupMetadataManager.classicGroupJoinToClassicGroup,
     // CoordinatorRuntime.failCurrentBatch.
     const bool may_be_unwritten =
@@ -87,14 +89,14 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
     if (group.is_classic() && may_be_unwritten && fact.from == "Empty" && fact.generation <= 0) {
         group.generation = 0;
         group.state = "Empty";
-        // Only the member that has just joined is of the new group.
+        // The new group contains only the member that has just joined.
         sim::EventId latest(0);
         for (const auto& [id, member] : group.members)
             latest = std::max(latest, member.assigned_at);
         std::erase_if(group.members,
                       [&](const auto& each) { return each.second.assigned_at < latest; });
     }
-    // Generations start again for groups that are new, were loaded, or changed their protocol.
+    // The generation count restarts if a group is new, was loaded, or changed its protocol.
     if (!fact.from.empty() && group.protocol == fact.protocol) check_step(fact, group);
     group.protocol = fact.protocol;
     group.state = fact.to;
@@ -122,7 +124,8 @@ void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group)
     }
 }
 
-/// Checks that all members of a stable group of the new protocol are in the epoch of the group.
+/// Checks that all members of a stable group have the group's epoch. This rule applies only to the
+/// new protocol (KIP-848).
 void GroupChecker::check_stable(const Group& group) {
     if (group.is_classic()) return;
     for (const auto& [id, member] : group.members) {
@@ -140,8 +143,9 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
     if (!group.just_replaced.empty()) ids.push_back(std::exchange(group.just_replaced, {}));
     const auto removed = group.removed.find(fact.member);
     if (removed != group.removed.end()) {
-        // Consumers of the new protocol choose their ids themselves, and keep them.
-        // A static member gets its old id back if the record with the new one is not committed.
+        // A removed id can return in two cases. With the new protocol, consumers choose their own
+        // ids and keep them. In a classic group, a static member gets its old id back if the record
+        // with its new id is not committed.
         const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
         if (group.is_classic() && !is_reverted) {
             violate(Invariant::kUniqueMemberIds, group, "a new id for a member that joins again",
@@ -149,7 +153,7 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
         }
         group.removed.erase(removed);
     }
-    // In generation 0, the earlier member of an instance may be of a group that was dropped.
+    // In generation 0, an earlier member with this instance id may belong to a dropped group.
     if (group.is_classic() && fact.generation == 0 && !fact.instance.empty()) {
         std::erase_if(group.members,
                       [&](const auto& each) { return each.second.instance == fact.instance; });
@@ -166,7 +170,8 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
 }
 
 void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
-    // The instance id of a member that was loaded is not known until its successor is added.
+    // If the replaced member was loaded from the log, the checker does not learn its instance id
+    // until its successor is added.
     if (fact.reason == MemberRemoval::kReplaced) group.just_replaced = fact.member;
     group.members.erase(std::string(fact.member));
     group.removed.insert_or_assign(std::string(fact.member), violations_.event());
@@ -186,8 +191,9 @@ void GroupChecker::on(const MemberAssigned& fact, Group& group) {
     check_owners(group, std::string(fact.member), member);
 }
 
-/// Checks that no other member has one of the partitions. In classic groups, only the assignments
-/// of the current generation count; in those of the new protocol, the current ones of all members.
+/// Checks that no other member has any of this member's partitions. In a classic group, only
+/// assignments from the same generation are compared. With the new protocol, the current
+/// assignments of all members are compared.
 void GroupChecker::check_owners(const Group& group, const std::string& id, const Member& member) {
     for (const auto& [other_id, other] : group.members) {
         if (other_id == id || (group.is_classic() && other.epoch != member.epoch)) continue;

@@ -16,14 +16,16 @@
 
 namespace assize::checkers {
 
-/// The epoch of a static member of the new protocol that left and may return (KIP-848).
+/// The epoch of a static member that has left its group and may return. Only the new group protocol
+/// (KIP-848) uses this value.
 inline constexpr std::int32_t kEpochOfAbsentStaticMember = -2;
 
 /// Checks the states, members, assignments and commits of consumer groups, as their coordinators
 /// report them.
 ///
-/// A group has one entry for each broker that coordinates it, since a replaced coordinator may not
-/// have noticed it yet. After loading, a coordinator reports all its groups.
+/// The checker keeps a separate entry for each broker that coordinates a group, because an old
+/// coordinator may not know yet that it was replaced. A coordinator reports all its groups after it
+/// has loaded them.
 class GroupChecker {
 public:
     using Events = EventOfAll<
@@ -39,7 +41,7 @@ public:
 private:
     struct Member {
         std::string instance = {};
-        std::int32_t epoch = -1;  // Of its last assignment, or -1.
+        std::int32_t epoch = -1;  // The epoch of the member's last assignment, or -1.
         std::set<std::string, std::less<>> partitions = {};
         sim::EventId assigned_at{0};
     };
@@ -50,10 +52,12 @@ private:
         std::int32_t generation = 0;
         sim::EventId changed_at{0};
         std::map<std::string, Member, std::less<>> members = {};
-        std::map<std::string, sim::EventId, std::less<>> removed = {};  // Members, and when.
-        /// The ids that static members had before their current ones, by instance id.
+        /// The event that removed each former member, by member id.
+        std::map<std::string, sim::EventId, std::less<>> removed = {};
+        /// The former member ids of each static member, by instance id.
         std::map<std::string, std::vector<std::string>, std::less<>> replaced = {};
-        std::string just_replaced = {};  // A member whose successor is not added yet.
+        /// The id of a replaced member whose successor has not been added yet.
+        std::string just_replaced = {};
 
         bool is_classic() const { return protocol != "consumer"; }
     };
@@ -76,7 +80,8 @@ private:
 
     Violations& violations_;
     OffsetsTopic topic_;
-    std::map<std::pair<sim::ProcessId, std::string>, Group> groups_;  // By coordinator and id.
+    /// Keyed by coordinator and group id.
+    std::map<std::pair<sim::ProcessId, std::string>, Group> groups_;
 };
 
 }  // namespace assize::checkers

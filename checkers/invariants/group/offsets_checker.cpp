@@ -34,8 +34,9 @@ OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
     return logs_[partition->second];
 }
 
-/// A coordinator that never learnt of the leaders in between gets a new epoch without loading its
-/// log, which lacks their records.
+/// Updates a group's pending offsets when its coordinator has a new epoch. A coordinator that never
+/// learned of the leaders in between gets the new epoch without reloading its log. That log is
+/// missing the records of those leaders.
 void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
     const auto pending = pending_.find(group);
     if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
@@ -85,7 +86,7 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     const auto is_decided = [&](const Pending& each) {
         return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
     };
-    // The marker may be of an earlier epoch than the coordinator that reports it.
+    // The marker may have been written in an earlier epoch than the reporting coordinator's epoch.
     const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(fact.group),
                                                   model::LeaderEpoch(fact.coordinator_epoch));
     const std::int32_t epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch);
@@ -95,7 +96,8 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     std::erase_if(found->second.present, is_decided);
 }
 
-/// The marker of a replaced coordinator counts if its replica leads again.
+/// Records a marker that a replaced coordinator wrote. The marker takes effect if that
+/// coordinator's replica becomes the leader again.
 void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& fact) {
     const std::string group(fact.group);
     std::vector<Pending> open = pending_[group].present;
@@ -129,7 +131,7 @@ void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOff
 void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
     const auto found = pending_.find(fact.group);
     if (!fact.require_stable || found == pending_.end()) return;
-    // The pending offsets are those in the log of the latest coordinator.
+    // The checker tracks the pending offsets only for the log of the latest coordinator.
     if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
     for (const Pending& each : found->second.present) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;

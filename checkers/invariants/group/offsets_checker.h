@@ -16,12 +16,13 @@
 
 namespace assize::checkers {
 
-/// Checks that a stable read returns no offset of a partition that has a pending offset in an open
-/// transaction. Also checks that, after loading its partition of __consumer_offsets, a coordinator
-/// has the number of committed offsets that follows from the records below the log end offset. An
-/// offset in a transaction counts once its commit marker is written.
+/// Checks two rules about committed offsets. First, an OffsetFetch with requireStable returns no
+/// offset for a partition that has a pending offset in an open transaction. Second, a coordinator
+/// that has loaded its partition of __consumer_offsets has as many committed offsets as the records
+/// in that log imply. An offset in a transaction counts as committed once the commit marker is
+/// written.
 ///
-/// Memory: 24 bytes for each committed offset, and 90 more in a transaction.
+/// Memory: 24 bytes for each committed offset, and 90 more bytes if it is in a transaction.
 class OffsetsChecker {
 public:
     using Events = EventOfAll<OffsetsTopic::Events,
@@ -36,7 +37,7 @@ public:
 
 private:
     struct Record {
-        std::int64_t written_at;  // In __consumer_offsets.
+        std::int64_t written_at;  // The record's offset in __consumer_offsets.
         sim::EventId event;
         std::int32_t coordinator_epoch;
         bool is_tombstone;
@@ -45,25 +46,27 @@ private:
     struct Pending {
         std::string partition;
         std::int64_t producer_id;
-        std::int64_t written_at;  // In __consumer_offsets.
+        std::int64_t written_at;  // The record's offset in __consumer_offsets.
         std::int32_t coordinator_epoch;
         sim::EventId event;
     };
-    /// An offset whose transaction has a marker. It is pending again in a log without that marker.
+    /// An offset whose transaction has ended with a marker. The offset becomes pending again if a
+    /// coordinator loads a log that does not contain the marker.
     struct Decided {
         Pending offset;
         std::int64_t written_at;  // The offset of the marker.
         std::int32_t coordinator_epoch;
     };
     struct Log {
-        std::int32_t coordinator_epoch = -1;  // Of the coordinator that loaded it last.
+        /// The epoch of the last coordinator that loaded this log.
+        std::int32_t coordinator_epoch = -1;
         std::map<std::pair<std::string, std::string>, CoordinatorRecords<Record>> records = {};
     };
 
     Log& log_of(std::string_view group);
     void follow_epoch(std::string_view group, std::int32_t epoch);
     void reload_pending(const std::string& group, const EpochRuns& log, std::int64_t end);
-    /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved.
+    /// Requires: `fact` is an OffsetCommitted or a CommittedOffsetRemoved event.
     template <class F>
     void add(const F& fact, bool is_tombstone);
     void add(const model::OffsetPending& fact);

@@ -15,9 +15,10 @@ using namespace model;
 
 namespace {
 
-/// Returns true if a reassignment was cancelled while only added replicas were in sync. Then the
-/// first original replica becomes the ISR, even if it is fenced: the loss oracle treats that as an
-/// unclean election. Source: docs/kafka/rules.md#reassignment.
+/// Returns true if a reassignment was cancelled while only the added replicas were in sync. In that
+/// case, the first original replica becomes the only ISR member, even if it is fenced. The loss
+/// oracle treats this change as an unclean election.
+/// Source: docs/kafka/rules.md#reassignment.
 bool is_unclean_revert(const PartitionChanged& before, const PartitionChanged& now) {
     using namespace broker_lists;
     const bool was_reassigning = !before.adding.empty() || !before.removing.empty();
@@ -90,7 +91,7 @@ void ControllerChecker::on(const MetadataApplied& fact) {
 }
 
 void ControllerChecker::note_committed(std::int64_t begin, Run run) {
-    // A quorum that lost committed metadata commits other records at the same offsets.
+    // If the quorum has lost committed metadata, it commits different records at the same offsets.
     if (quorum_.metadata_lost()) {
         std::erase_if(committed_, [&](const auto& old) {
             return begin <= old.first && old.first < run.end && old.second.epoch != run.epoch;
@@ -107,8 +108,9 @@ void ControllerChecker::note_committed(std::int64_t begin, Run run) {
     committed_.insert_or_assign(begin, run);
 }
 
-/// Returns true if a record of another epoch is known to be committed at that offset. Then the
-/// decision had no effect: its controller had not noticed yet that it was replaced.
+/// Returns true if a record from a different epoch is known to be committed at `offset`. The
+/// decision at that offset then had no effect, because it came from a controller that had already
+/// been replaced.
 bool ControllerChecker::was_replaced(std::int64_t offset, std::int32_t epoch) const {
     const auto after = committed_.upper_bound(offset);
     if (after == committed_.begin()) return false;
@@ -124,8 +126,8 @@ void ControllerChecker::take(std::int64_t, const Pending& pending,
     partitions_.commit({decision.fact, decision.partition, pending.decided_at});
 }
 
-/// Checks that brokers that join the ISR are unfenced and have their current epochs, and that an
-/// elected leader is unfenced.
+/// Checks that each broker that joins the ISR is unfenced and has its current broker epoch. Also
+/// checks that a newly elected leader is unfenced.
 void ControllerChecker::check_brokers(const PartitionChanged* before, const PartitionChanged& now,
                                       sim::EventId at) {
     const bool may_join = before && !is_unclean_revert(*before, now);
@@ -210,7 +212,7 @@ void ControllerChecker::take(std::int64_t, const Pending& pending, const BrokerU
     broker.said_at = pending.decided_at;
 }
 
-// --- Answers -------------------------------------------------------------------------------
+// --- Responses -----------------------------------------------------------------------------
 
 void ControllerChecker::on(const WriteOperationCompleted& fact) {
     if (!quorum_.high_watermark() || fact.end <= *quorum_.high_watermark()) return;

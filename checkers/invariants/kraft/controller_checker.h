@@ -15,12 +15,12 @@
 
 namespace assize::checkers {
 
-/// Finds the decisions of KRaft's controllers that are committed, and checks them: the epochs and
-/// the fencing of brokers, the replicas that join an ISR, and the images of the metadata.
+/// Determines which decisions of the KRaft controllers are committed, and checks these decisions.
+/// The checks cover broker epochs, fencing, replicas that join an ISR, and metadata images.
 ///
-/// A decision counts once it is committed: when a node has applied the record at its offset, in the
-/// epoch of the decision. Until then it is pending, and is dropped if another record has that
-/// offset.
+/// A decision is committed once a node has applied a record with the decision's offset and epoch.
+/// Until then, the decision is pending. The checker drops a pending decision if a different record
+/// is committed at its offset.
 class ControllerChecker {
 public:
     using Events =
@@ -61,7 +61,7 @@ private:
         sim::EventId said_at;
     };
 
-    /// Committed records of the metadata log, all of one epoch.
+    /// A range of committed metadata records that all have the same epoch.
     struct Run {
         std::int64_t end;
         std::int64_t epoch;
@@ -88,9 +88,9 @@ private:
     CommittedPartitions& partitions_;
     Violations& violations_;
     std::multimap<std::int64_t, Pending> pending_;  // By offset.
-    std::map<std::int64_t, Run> committed_;         // By begin.
+    std::map<std::int64_t, Run> committed_;         // By start offset.
     std::map<std::int32_t, Broker> brokers_;
-    std::map<std::int64_t, Applied> applied_;  // By end.
+    std::map<std::int64_t, Applied> applied_;  // By end offset.
 };
 
 }  // namespace assize::checkers

@@ -38,7 +38,7 @@ bool may_follow_in_greater_epoch(KraftRole from, KraftRole to) {
 void KraftChecker::on_event(const Events& event) {
     const auto handle = [&](const auto* fact) {
         if (!fact) return;
-        // The facts about logs have a topic id, and only the metadata log matters here.
+        // Events about logs have a topic id. This checker ignores all logs except the metadata log.
         if constexpr (requires { fact->topic_id; }) {
             if (fact->topic_id != kMetadataTopicIdText) return;
         }
@@ -60,10 +60,11 @@ void KraftChecker::wiped(std::int32_t node) {
 
 void KraftChecker::lost_synced(std::int32_t node) {
     nodes_[node].forgetful_up_to = epoch_max_;
-    nodes_[node].leader.reset();  // It may have lost that, too.
+    nodes_[node].leader.reset();  // The node may also have forgotten its leader.
 }
 
-/// Also updates the state. A node that knows the leader of an epoch does not vote in it.
+/// Returns true if the node is still forgetful, and clears that state if the node has recovered. A
+/// node that knows the leader of an epoch does not vote in that epoch.
 bool KraftChecker::is_forgetful(std::int32_t id) {
     Node& node = nodes_[id];
     if (!node.forgetful_up_to) return false;
@@ -97,7 +98,7 @@ void KraftChecker::note_forgetful_majority(const KraftElectionWon& fact) {
 void KraftChecker::on(const KraftStarted& fact) {
     Node& node = nodes_[fact.node];
     const std::set<std::int32_t> voters(fact.voters.begin(), fact.voters.end());
-    // The model does not change voters. Otherwise they could change one at a time.
+    // The model never changes the set of voters. Kafka can change the set by one voter at a time.
     if (!voters_.empty() && voters != voters_) {
         violate(Invariant::kVoterListsMatch, fact.node,
                 fmt::format("names the voters {}, others {}", fmt::join(voters, ","),
@@ -126,8 +127,8 @@ void KraftChecker::on(const KraftStarted& fact) {
     check_snapshot_at_log_start(fact.node);
 }
 
-/// Reads epoch, vote and leader from the file that the node found. It may have crashed after it had
-/// replaced the file, but before it emitted the fact.
+/// Takes the epoch, vote and leader from the file that the node found at startup. The node may have
+/// crashed after it replaced the file, but before it emitted the event for that change.
 void KraftChecker::learn_stored(const KraftStarted& fact, Node& node) {
     const KraftElectionStored found{.node = fact.node,
                                     .epoch = fact.stored_epoch,
@@ -170,7 +171,8 @@ void KraftChecker::on(const KraftStateChanged& fact) {
     const bool nothing_stored = !node.stored && fact.epoch == 0 && !fact.voted && !fact.leader;
     const bool as_stored = node.stored && node.stored->epoch == fact.epoch &&
                            node.stored->voted == fact.voted && node.stored->leader == fact.leader;
-    // A crash may occur between the replacement of the file and the fact about it.
+    // The first state after a start is exempt, because a node may crash after it replaces the file
+    // but before it emits the event.
     if (!as_stored && !nothing_stored && !is_first) {
         violate(Invariant::kQuorumEpochStored, fact.node,
                 fmt::format("is in epoch {} and has not stored it", fact.epoch));
@@ -227,8 +229,8 @@ void KraftChecker::check_transition(const KraftStateChanged& fact) {
     }
 }
 
-/// Checks that only a candidate that won the pre-vote, or a leader that resigned, begins an epoch.
-/// All other nodes learn of it.
+/// Checks who starts a new epoch. Only a candidate that won the pre-vote or a leader that resigned
+/// may start an epoch. All other nodes may only move to an epoch that already exists.
 void KraftChecker::check_epoch_raise(const KraftStateChanged& fact) {
     if (fact.epoch <= fact.from_epoch) return;
     const Node& node = nodes_[fact.node];
@@ -336,7 +338,8 @@ void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
     check_committed(fact.node, from, fact.to);
     if (!fact.as_leader) return;
     check_majority_holds_committed(fact.node);
-    // A majority does not make a record of an earlier epoch safe. Source: Raft, 5.4.2.
+    // A record from an earlier epoch is not safe just because a majority has the record.
+    // Source: Raft, 5.4.2.
     const auto next = node.log.lower_bound(fact.to);
     if (next != node.log.begin() && std::prev(next)->second.epoch < fact.epoch) {
         violate(Invariant::kMajorityHasCommitted, fact.node,
@@ -344,7 +347,7 @@ void KraftChecker::on(const KraftHighWatermarkAdvanced& fact) {
     }
 }
 
-/// Compares the committed records of a node with those of other nodes.
+/// Checks that a node's committed records match the records that other nodes have committed.
 void KraftChecker::check_committed(std::int32_t id, std::int64_t from, std::int64_t to) {
     const Node& node = nodes_[id];
     for (auto it = node.log.lower_bound(from); it != node.log.end() && it->second.end <= to; ++it) {
@@ -359,7 +362,8 @@ void KraftChecker::check_committed(std::int32_t id, std::int64_t from, std::int6
 
 void KraftChecker::check_leader_completeness(std::int32_t id) {
     const Node& node = nodes_[id];
-    // A leader that was paused while later epochs began may lack their records.
+    // A leader that was paused while later epochs started may be missing the records of those
+    // epochs.
     std::int64_t end = 0;
     for (const auto& [epoch, committed] : committed_by_) {
         if (epoch < node.epoch) end = std::max(end, committed);
@@ -382,7 +386,7 @@ bool KraftChecker::holds(const Node& node, std::int64_t end) const {
 
 void KraftChecker::check_majority_holds_committed(std::int32_t about) {
     if (committed_end_ == 0) return;
-    // A forgetful voter may have had it before.
+    // A forgetful voter is counted, because it may have had the records before it lost data.
     const auto holders = std::count_if(voters_.begin(), voters_.end(), [&](std::int32_t voter) {
         return holds(nodes_[voter], committed_end_) || is_forgetful(voter);
     });
@@ -406,7 +410,7 @@ std::size_t KraftChecker::majority() const {
 
 // --- Logs.
 
-/// A node that finds a snapshot but no segment has loaded an empty log.
+/// If a node finds a snapshot but no segment, the checker treats this as loading an empty log.
 void KraftChecker::on(const LogCreated& fact) {
     if (fact.log_start == 0) return;
     LogLoaded empty{};
@@ -432,7 +436,8 @@ void KraftChecker::on(const LogLoaded& fact) {
     if (fact.log_end >= before) return;
     const bool is_single_voter = voters_.size() == 1 && voters_.contains(fact.broker);
     if (is_single_voter && node.forgetful_up_to && fact.log_end < committed_end_) {
-        // A single voter commits records before they are on its disk: no election loses them.
+        // A single voter commits records before they are on its disk, so it can lose committed
+        // records without any election.
         committed_.erase(committed_.lower_bound(fact.log_end), committed_.end());
         committed_end_ = fact.log_end;
         if (leader_high_watermark_) {

@@ -17,12 +17,14 @@
 
 namespace assize::checkers {
 
-/// Checks the elections, the logs and the snapshots of the nodes of the metadata quorum.
+/// Checks the elections, logs and snapshots of the nodes in the metadata quorum.
 ///
-/// A voter whose disk lost synced data is *forgetful* until it has all committed records again, and
-/// has passed the epochs in which it may have voted. After the election of a leader that needed the
-/// vote of a forgetful voter, Kafka no longer guarantees that committed metadata survives.
-/// Violations that follow from it are not reported, but metadata_lost() returns the election.
+/// A voter whose disk lost synced data is called *forgetful*. The voter stays forgetful until it
+/// has all committed records again and has passed every epoch in which it may have voted.
+///
+/// If a leader needed the vote of a forgetful voter to win, Kafka no longer guarantees that
+/// committed metadata survives. The checker does not report violations after such an election.
+/// Instead, metadata_lost() returns the election.
 /// Source: Kafka's documentation, "Replacing KRaft Controller Disks".
 class KraftChecker {
 public:
@@ -36,16 +38,17 @@ public:
     void on_event(const Events& event);
     /// Called when the disk of a node was replaced by an empty one.
     void wiped(std::int32_t node);
-    /// Called when the disk of a node lost records or a vote that it had reported as synced.
+    /// Called when a node's disk has lost records or a vote that the disk had reported as synced.
     void lost_synced(std::int32_t node);
 
-    /// Returns nothing while all committed metadata exists.
+    /// Returns the election that lost committed metadata, or std::nullopt if no metadata was lost.
     const std::optional<FatalElection>& metadata_lost() const { return metadata_lost_; }
 
     bool is_voter(std::int32_t node) const { return voters_.contains(node); }
     /// Returns the end offset of the known committed records.
     std::int64_t committed_end() const { return committed_end_; }
-    /// Returns the highest high watermark of any leader, or nothing if there was no leader yet.
+    /// Returns the highest high watermark that any leader has reached, or std::nullopt if no leader
+    /// has reported a high watermark yet.
     std::optional<std::int64_t> high_watermark() const { return high_watermark_max_; }
 
 private:
@@ -59,8 +62,9 @@ private:
     using Log = std::map<std::int64_t, Entry>;  // By base offset.
     struct Node {
         bool is_voter = true;
-        bool started = false;  // In any incarnation.
-        /// False from loading its log until it has started: it may have stored a snapshot last.
+        bool started = false;  // True if the node has ever started.
+        /// False between loading the log and the start of the node. During this time, the node may
+        /// have a snapshot that it stored just before it stopped and never reported.
         bool are_snapshots_known = false;
         model::KraftRole role = model::KraftRole::kUnattached;
         std::int32_t epoch = 0;
@@ -69,20 +73,23 @@ private:
         std::optional<model::KraftElectionStored> stored;
         bool writable = false;
         Log log;
-        /// The records of the last truncation, and their end. They return if a crash interrupts it;
-        /// the LogChecker checks that they return only then.
+        /// The records that the last truncation removed, and their end offset. The records come
+        /// back if a crash interrupts the truncation. The LogChecker verifies that they come back
+        /// in no other case.
         Log truncated;
         std::int64_t truncated_end = 0;
         std::int64_t log_start = 0;
         std::int64_t log_end = 0;
-        std::optional<std::int64_t> high_watermark;  // In this incarnation.
+        std::optional<std::int64_t> high_watermark;  // Reset when the node restarts.
         std::set<std::int64_t> snapshots;
-        std::map<std::int32_t, std::int32_t> votes;  // By epoch, in all incarnations.
+        /// The node's vote in each epoch, kept across restarts.
+        std::map<std::int32_t, std::int32_t> votes;
         std::optional<model::KraftElectionWon> won;
-        std::optional<std::int32_t> forgetful_up_to;  // The last epoch in which it may have voted.
+        /// Set while the node is forgetful. The value is the last epoch in which it may have voted.
+        std::optional<std::int32_t> forgetful_up_to;
     };
 
-    // Facts about the quorum.
+    // These functions handle events about the quorum.
     void on(const model::KraftStarted& fact);
     void on(const model::KraftElectionStored& fact);
     void on(const model::KraftStateChanged& fact);
@@ -96,7 +103,7 @@ private:
     void on(const model::KraftSnapshotLoaded& fact);
     void on(const model::KraftLeadershipClaimed& fact);
     void on(const model::KraftFailed& fact);
-    // Facts about metadata logs.
+    // These functions handle events about metadata logs.
     void on(const model::LogCreated& fact);
     void on(const model::LogLoaded& fact);
     void on(const model::BatchAppended& fact);
@@ -125,15 +132,18 @@ private:
     std::map<std::int32_t, Node> nodes_;
     std::set<std::int32_t> voters_;
     std::map<std::int32_t, std::int32_t> leaders_;  // By epoch.
-    std::int32_t epoch_max_ = 0;                    // Highest epoch of any node.
-    std::optional<std::pair<std::int32_t, std::int64_t>> leader_high_watermark_;  // With its epoch.
+    std::int32_t epoch_max_ = 0;                    // The highest epoch of any node.
+    /// The epoch and the high watermark of the latest leader.
+    std::optional<std::pair<std::int32_t, std::int64_t>> leader_high_watermark_;
     Log committed_;
     std::int64_t committed_end_ = 0;
-    std::map<std::int32_t, std::int64_t> committed_by_;  // End offsets by the epoch of the leader.
+    /// The end offset that the leader of each epoch has committed.
+    std::map<std::int32_t, std::int64_t> committed_by_;
     /// The voters that granted a vote or pre-vote, by (epoch, candidate, pre-vote).
     std::map<std::tuple<std::int32_t, std::int32_t, bool>, std::set<std::int32_t>> grants_;
-    std::set<std::pair<std::int32_t, std::int32_t>> forgetful_grants_;  // (epoch, voter)
-    std::optional<FatalElection> risky_election_;  // The first that needed a forgetful voter.
+    std::set<std::pair<std::int32_t, std::int32_t>> forgetful_grants_;  // Pairs of epoch and voter.
+    /// The first election that needed the vote of a forgetful voter.
+    std::optional<FatalElection> risky_election_;
     std::optional<FatalElection> metadata_lost_;
 };
 

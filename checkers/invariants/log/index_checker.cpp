@@ -91,7 +91,7 @@ void IndexChecker::on(const LogTruncated& fact, const ReplicaRef& replica_ref) {
     const std::int64_t known_from = log->files.known_from();
     log->taken = Taken{.batches = log->files.cut(fact.to), .known_from = known_from};
     log->is_loading = false;
-    log->last_indexed = log->last_timestamp = -1;  // Reported by segment_indexed.
+    log->last_indexed = log->last_timestamp = -1;  // SegmentIndexed reports the new values.
 }
 
 void IndexChecker::on(const LogTruncationFlushed&, const ReplicaRef& replica_ref) {

@@ -15,12 +15,12 @@
 
 namespace assize::checkers {
 
-/// Checks that each index entry describes the batch at its position, both when it is added and when
-/// indexes are loaded or truncated; and that a search by timestamp returns the same record as a
-/// scan of the first segment that has a match.
+/// Checks that each index entry describes the batch at its position. An entry is checked when it is
+/// added, and again when its index is loaded or truncated. Also checks that a search by timestamp
+/// returns the same record as a scan of the first segment that contains a match.
 ///
-/// Not checked: disks with bit rot, segments that are older than the trace or were compacted, and
-/// which record of a batch a search returns.
+/// The checker skips disks with bit rot, segments that are older than the trace, and compacted
+/// segments. It does not check which record within a batch a search returns.
 class IndexChecker {
 public:
     using Events =
@@ -32,7 +32,7 @@ public:
     IndexChecker(PartitionHistory& shadows, const ProcessHistory& processes, Violations& violations)
         : shadows_(shadows), processes_(processes), violations_(violations) {}
 
-    /// Requires: called before the replica's shadow is updated for this event.
+    /// Requires: The ReplicaShadow has not been updated for this event yet.
     void on_event(const Events& event);
 
     /// Returns LogFiles::offset_at() for the log of a replica.
@@ -42,7 +42,8 @@ public:
     std::optional<LogFiles::Sum> sum(const ReplicaKey& replica, const LogFiles::Range& range) const;
 
 private:
-    /// Batches removed by a truncation that is not durable yet. A restart may restore them.
+    /// The batches that a truncation removed. While the truncation is not durable, a restart may
+    /// restore these batches.
     struct Taken {
         std::vector<LogFiles::Batch> batches;
         std::int64_t known_from;
@@ -50,7 +51,7 @@ private:
     struct Log {
         LogFiles files;
         std::optional<Taken> taken = std::nullopt;
-        bool is_loading = false;  // Its segments are being reported.
+        bool is_loading = false;  // True while the log reports the segments that it has loaded.
         std::int64_t last_indexed = -1;
         std::int64_t last_timestamp = -1;
     };

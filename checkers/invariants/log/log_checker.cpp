@@ -32,11 +32,11 @@ void LogChecker::violate(Invariant invariant, const ReplicaRef& replica_ref, std
 
 void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    if (!replica.exists) {  // The trace does not include its start.
+    if (!replica.exists) {  // The log is older than the trace.
         replica.exists = true;
         replica.log_start = replica.end = fact.base;
     }
-    // Replicas of a compacted log, or of a log that starts later at the leader, may skip offsets.
+    // A follower may skip offsets if the leader's log is compacted or starts at a later offset.
     const bool may_skip = fact.origin == AppendedBy::kReplication;
     if (fact.end <= fact.base || fact.base < replica.end ||
         (fact.base > replica.end && !may_skip)) {
@@ -62,7 +62,7 @@ void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     replica.appended_at = violations_.event();
 }
 
-/// Stores a batch that a leader wrote. Followers must have the same one at that offset and epoch.
+/// Stores a batch that a leader wrote, so that the followers' copies can be compared with it.
 void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
     const ReplicaShadow& replica = replica_ref.replica;
@@ -87,13 +87,14 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
         batches.erase(first, batches.end());
     }
     batches.push_back(mark);
-    // After a loss, the latest leader may use the offsets of deleted records again.
+    // After records were lost, the latest leader may reuse the offsets of deleted records.
     if (fact.leader_epoch == replica_ref.partition.epochs.rbegin()->first) {
         replica_ref.partition.removed.cut_end(fact.base);
     }
 }
 
-/// Handles records that compaction has removed from the leader as copied: followers never get them.
+/// Treats the offsets that a follower skipped as copied if compaction had removed them from the
+/// leader's log. The follower will never receive these records.
 void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     if (fact.base <= replica.end || fact.base > replica_ref.partition.cleaned_end) return;
@@ -103,7 +104,7 @@ void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end, fact.base);
 }
 
-/// Checks a batch that a follower copied against the one that the leader of its epoch wrote.
+/// Checks that a batch that a follower copied equals the batch that its epoch's leader wrote.
 void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     const WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
     if (written.forked_from && fact.base >= *written.forked_from) return;
@@ -120,7 +121,7 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
         return;
     }
     const ReplicaShadow& replica = replica_ref.replica;
-    // A batch follows one of the same epoch, unless it is the first of its epoch.
+    // The previous batch must have the same epoch, unless this batch is the first in its epoch.
     const bool is_first = original == &written.batches.front();
     const auto epoch_before = is_first ? written.epoch_before : std::optional(fact.leader_epoch);
     if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
@@ -138,7 +139,7 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
 void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
     if (fact.end <= replica.log_start) return;
-    // DeleteRecords can move the log start into the batch.
+    // DeleteRecords can move the log start offset into the middle of the batch.
     const auto epoch = replica.runs.epoch_at(std::max(fact.base, replica.log_start));
     const WrittenInEpoch* written = epoch ? &replica_ref.partition.epochs[*epoch] : nullptr;
     if (written && written->forked_from) return;
@@ -152,7 +153,7 @@ void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
 
 void LogChecker::on(const LeaderEpochAssigned& fact, ReplicaRef replica_ref) {
     auto& starts = replica_ref.replica.epoch_starts;
-    // Replaces entries of the same or a later epoch, and those at the same or a later offset.
+    // The new entry replaces all entries with an equal or later epoch or start offset.
     starts.erase(starts.lower_bound(fact.leader_epoch), starts.end());
     while (!starts.empty() && starts.rbegin()->second >= fact.start) {
         starts.erase(std::prev(starts.end()));
@@ -172,16 +173,18 @@ void LogChecker::on(const TruncationDecided& fact, ReplicaRef replica_ref) {
     if (fact.cause == "leader_ends_before") replica_ref.replica.cut_by_length = true;
 }
 
-/// Returns the log end offset after a truncation at `cut_at`, which removes partly affected batches
-/// completely. In a compacted log, no batch may be left, not even one below the log start offset,
-/// which can then decrease.
+/// Returns the end offset of the batches that remain after a truncation at `cut_at`. If `cut_at` is
+/// inside a batch, the truncation removes the whole batch. In a compacted log, it is possible that
+/// no batch remains at all, even below the log start offset. The log start offset can then
+/// decrease.
 std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std::int64_t cut_at) {
     if (cut_at <= replica_ref.replica.cleaned_end) return 0;
     const auto epoch = replica_ref.replica.runs.epoch_at(cut_at - 1);
     const auto written =
         epoch ? replica_ref.partition.epochs.find(*epoch) : replica_ref.partition.epochs.end();
     if (written == replica_ref.partition.epochs.end()) return cut_at;
-    // The offsets were written twice, and the batches that this replica has are not known.
+    // These offsets were written twice, and the checker does not know which batches this replica
+    // has.
     if (const auto forked = written->second.forked_from;
         forked && *forked < cut_at && replica_ref.partition.label == kMetadataLabel) {
         return *forked;
@@ -190,7 +193,7 @@ std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std
     return batch && batch->end() > cut_at ? batch->base : cut_at;
 }
 
-/// Updates the gaps of a log after a truncation, which may add one.
+/// Updates the list of gaps in a log after a truncation. The truncation may add a gap.
 void LogChecker::cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at) {
     auto& gaps = replica_ref.replica.gaps;
     const std::int64_t end = end_of_whole_batches(replica_ref, cut_at);
@@ -236,7 +239,7 @@ void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
     replica.cleaned_end = 0;
     replica.runs.clear();
     replica.log_start = replica.end = fact.at;
-    // The next facts about these offsets refer to the new log.
+    // Later events about the high watermark and the recovery point refer to the new log.
     replica.high_watermark = fact.at;
     replica.recovery_point = std::min(replica.recovery_point, fact.at);
     replica.segments = {fact.at};
@@ -290,7 +293,8 @@ void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
     replica.move_log_start(fact.to);
-    // Each node replaces its metadata log by snapshots of its own: that removes no epochs.
+    // A node deletes the start of its metadata log only after it has its own snapshot. The deletion
+    // therefore does not count as a removal of records and their epochs.
     if (replica_ref.partition.label != kMetadataLabel)
         replica_ref.partition.removed.add(fact.from, fact.to);
     check_bounds(replica_ref);
@@ -301,7 +305,7 @@ void LogChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_ref) {
         replica_ref.replica.lowered_from = fact.from;
     }
     replica_ref.replica.high_watermark = fact.to;
-    // The fact about the truncation follows after this one.
+    // During a truncation, the bounds are checked at the LogTruncated event that follows.
     if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(replica_ref);
 }
 
@@ -328,7 +332,7 @@ void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     const bool had_records = replica.exists && replica.end > replica.log_start;
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
-    // A metadata log needs no records below its snapshot.
+    // A metadata log does not need the records that its snapshot covers.
     const bool is_metadata = replica_ref.partition.label == kMetadataLabel;
     const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
     const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
@@ -380,7 +384,7 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     const ReplicaShadow& replica = replica_ref.replica;
     const std::int64_t end_max =
         replica.before_cut ? std::max(replica.end, replica.before_cut->end) : replica.end;
-    // Checksums do not cover offsets, so damaged offsets can have any value.
+    // Checksums do not cover offsets, so a damaged offset can have any value.
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     if (!is_damaged && fact.log_end > std::max(end_max, fact.log_start)) {
@@ -390,11 +394,13 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     }
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
     std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
-    // Only a controller that lost its log leaves a gap here. No metadata can be applied after it.
+    // A metadata log has a gap only if its controller lost the log. No metadata after the gap can
+    // be applied.
     if (replica_ref.partition.label == kMetadataLabel && !replica.gaps.empty()) {
         left = std::min(left, replica.gaps.front().begin);
     }
-    // Damage can be in deleted records, which are back if the log start was not durable.
+    // The damage can be in deleted records. These records come back after a restart if the new log
+    // start offset was not durable.
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
     const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
@@ -404,9 +410,9 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     }
 }
 
-/// Notes that a replica lost its records from that offset on. If it leads again in the same epoch,
-/// it may write other records at the same offsets. A controller that lost its whole log has lost
-/// its epoch, too, and counts from 1 again.
+/// Notes that a replica has lost its records from offset `from` onward. If the replica leads again
+/// in the same epoch, it may write different records at the same offsets. A controller that lost
+/// its whole log has also lost its epoch, and starts again at epoch 1.
 void LogChecker::fork(const ReplicaRef& replica_ref, std::int64_t from) {
     const auto note = [from](WrittenInEpoch& written) {
         written.forked_from = std::min(written.forked_from.value_or(from), from);

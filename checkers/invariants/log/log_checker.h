@@ -15,9 +15,10 @@
 
 namespace assize::checkers {
 
-/// Checks the batches, offsets and epochs of each log, its recovery and its compaction, and that it
-/// matches the leader's log as in Raft. Producer states and retention have their own checkers.
-/// Maintains the shadow of each replica's log, which other checkers read.
+/// Checks the batches, offsets, epochs, recovery and compaction of each log. Also checks that each
+/// log matches the leader's log, as in Raft. Other checkers cover producer states and retention.
+///
+/// This checker maintains each ReplicaShadow, which is the checkers' copy of a replica's log.
 class LogChecker {
 public:
     using Events =
@@ -33,13 +34,13 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns true if the topic of a partition such as "orders-0" may be compacted. If not set,
-    /// all may.
+    /// A function that returns true if a partition, such as "orders-0", may be compacted. If no
+    /// rule is set, all partitions may be compacted.
     using CompactionRule = std::function<bool(std::string_view partition)>;
     void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
 
 private:
-    /// The replica that a fact is about.
+    /// The replica that an event is about.
     struct ReplicaRef {
         PartitionShadow& partition;
         ReplicaShadow& replica;

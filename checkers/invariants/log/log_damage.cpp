@@ -18,7 +18,8 @@ std::string_view file_name_of(std::string_view path) {
     return path.substr(path.rfind('/') + 1);
 }
 
-/// Returns the base offset of a segment's log file: "00000000000000000040.log".
+/// Returns the base offset in the name of a segment file, such as "00000000000000000040.log".
+/// Returns std::nullopt for other files.
 std::optional<std::int64_t> segment_of(std::string_view path) {
     const std::string_view name = file_name_of(path);
     if (name.find(".log") == std::string_view::npos) return std::nullopt;
@@ -27,8 +28,8 @@ std::optional<std::int64_t> segment_of(std::string_view path) {
     return parsed.ec == std::errc() ? std::optional(base) : std::nullopt;
 }
 
-/// Returns true for files that a broker does not need: it rebuilds them from the records, or has
-/// deleted them.
+/// Returns true if a broker does not need this file, because the broker can rebuild the file from
+/// the records or has already deleted it.
 bool is_expendable(std::string_view path) {
     for (const std::string_view suffix :
          {".index", ".timeindex", ".txnindex", ".snapshot", ".deleted"}) {
@@ -41,8 +42,8 @@ void lower(std::optional<std::int64_t>& known, std::int64_t offset) {
     known = std::min(known.value_or(offset), offset);
 }
 
-/// Returns the log end offset after a power failure, if all syncs were effective. If a truncation
-/// is not durable yet, older records may replace all later ones.
+/// Returns the log end offset that survives a power failure, assuming that all syncs worked. While
+/// a truncation is not durable, the old records may come back and replace all later records.
 std::int64_t durable_end_of(const ReplicaShadow& shadow) {
     if (shadow.is_restarting) return 0;
     return shadow.end_of_records_below(std::min(shadow.recovery_point, shadow.end));
@@ -79,7 +80,8 @@ void LogDamage::on_event(const Events& event) {
     }
 }
 
-/// Resets the faults of a log that was read: its state is known now. Damage below its end remains.
+/// Forgets the faults of a log that was just loaded, because the log's state is now known. Damage
+/// below the log end offset is not forgotten.
 void LogDamage::forget_what_was_read() {
     Log& log = logs_[just_read_->first];
     log.lost_from.reset();
@@ -152,13 +154,13 @@ void LogDamage::lose_power(const ReplicaRef& replica_ref) {
         has_records = has_records || path.find("checkpoint") == std::string::npos;
     }
     from = std::min(from, std::exchange(replica_ref.log.lost_pages_from, {}).value_or(from));
-    // A node applies all of its metadata log, so it notices a gap there.
+    // A node applies its whole metadata log, so a gap in that log cannot go unnoticed.
     const bool leaves_gap =
         has_records && from < durable_end && replica_ref.partition.label != kMetadataLabel;
     if (undoes_truncation || leaves_gap) lower(replica_ref.log.undone_from, from);
     if (from >= std::max(replica_ref.shadow.end, durable_end)) return;
     lower(replica_ref.log.lost_from, from);
-    // A restart forgets the recovery point, but not the records whose sync had no effect.
+    // A restart resets the recovery point, but records whose sync had no effect stay at risk.
     hit(replica_ref, from,
         from < durable_end || (has_records && from < replica_ref.log.loaded_end));
 }
@@ -168,8 +170,8 @@ void LogDamage::hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_d
     hits_.push_back({&replica_ref.partition, replica_ref.broker, from, was_durable});
 }
 
-/// Handles syncs without effect. Other faults of operations lose no records, and bit rot and
-/// misdirected writes have their own events.
+/// Handles a sync that had no effect. Other faults of disk operations lose no records. Bit rot and
+/// misdirected writes are reported by separate events.
 void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
     const bool lies = fault.effect == "lies";
     if (!lies && fault.effect != "loses_pages") return;
@@ -186,7 +188,7 @@ void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
                                                      : shadow.log_start;
         if (!lies) {
             if (segment && shadow.before_cut) replica_ref.log.has_lost_truncation = true;
-            // The pages of earlier syncs without effect are lost, too.
+            // The pages of earlier syncs that had no effect are also lost.
             const auto earlier = replica_ref.log.unsynced.find(path);
             if (earlier != replica_ref.log.unsynced.end())
                 lower(replica_ref.log.lost_pages_from, earlier->second);
@@ -211,7 +213,8 @@ void LogDamage::on_damage(sim::HostId host, std::string_view path, std::int64_t 
     });
 }
 
-/// Recovery scans no segment below the recovery point, so it leaves the torn batches there.
+/// Handles pages that a power failure tore or lost. Recovery does not scan the segments below the
+/// recovery point, so torn batches stay in those segments.
 void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view path) {
     const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
     if (!segment || fact.size == 0 || fact.pages_torn + fact.pages_lost == 0) return;
@@ -228,8 +231,8 @@ void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view p
     });
 }
 
-/// Handles an effective sync, which also writes the data of earlier ineffective ones. The sync of a
-/// directory has no path and covers all directories.
+/// Handles a sync that worked. Such a sync also writes the data of earlier syncs that had no
+/// effect. For the sync of a directory, `path` is empty, and all directories count as synced.
 void LogDamage::on_sync(sim::HostId host, std::string_view path) {
     for_logs_with(host, path, [&](const ReplicaRef& replica_ref) {
         std::erase_if(replica_ref.log.unsynced, [&](const auto& entry) {
@@ -242,7 +245,8 @@ void LogDamage::on_sync(sim::HostId host, std::string_view path) {
 
 // --- Logs of a file ------------------------------------------------------------------------
 
-/// Returns the path that an event about a file has in its subject, "broker-1:/data/orders-0/...".
+/// Returns the path of the file that an event is about. The event's subject has the form
+/// "broker-1:/data/orders-0/...".
 std::string_view LogDamage::path_of(const sim::Event& event) const {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "file") continue;
@@ -258,7 +262,8 @@ void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit vis
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists || processes_.node(model::BrokerId(broker)).host != host) continue;
             Log& log = logs_[{partition.number, broker}];
-            // A checkpoint, or the parent directory of all logs, affects each of them.
+            // A checkpoint file affects all logs in its directory, and so does that directory
+            // itself.
             const std::string_view all = parent_of(log.directory);
             const bool has_it = path.empty() || path == log.directory || path == all ||
                                 parent_of(path) == log.directory ||

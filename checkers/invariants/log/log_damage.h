@@ -18,15 +18,16 @@
 
 namespace assize::checkers {
 
-/// The records that faults may have removed from the logs of replicas. Depends only on the faults,
-/// not on the content of a log afterwards:
-/// - A power failure removes unsynced records, and those synced while the disk ignored syncs or
-///   lost pages.
+/// Tracks which records faults may have removed from each replica's log. The result depends only on
+/// the faults, and not on what a log contains afterwards.
+/// - A power failure removes unsynced records. It also removes records that were synced while the
+///   disk ignored syncs or lost pages.
 /// - A wipe removes all records.
-/// - Bit rot and misdirected writes damage the log from their offset on. So do torn and lost pages
-///   in a segment that recovery does not scan.
+/// - Bit rot and misdirected writes damage the log from the affected offset onward. Torn and lost
+///   pages have the same effect if they are in a segment that recovery does not scan.
 ///
-/// Crashes of a process, and slow, stuck or failing operations, remove no records.
+/// A process crash removes no records. Slow, stuck or failing disk operations also remove no
+/// records.
 class LogDamage {
 public:
     using Events = EventOfAll<
@@ -35,17 +36,17 @@ public:
                 model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted,
                 model::LogTruncationFlushed, model::LogDirectoryFailed>>;
 
-    /// Requires: the arguments outlive this object.
+    /// Requires: The arguments outlive this object.
     LogDamage(const sim::Trace& trace, PartitionHistory& shadows, const ProcessHistory& processes,
               const IndexChecker& indexes)
         : trace_(trace), shadows_(shadows), processes_(processes), indexes_(indexes) {}
 
-    /// Must be called for each event, before all others see it.
+    /// Starts a new event. Must be called for every event, before any checker sees the event.
     void begin(sim::EventId event);
-    /// Requires: called before the shadows are updated for this event.
+    /// Requires: The ReplicaShadows have not been updated for this event yet.
     void on_event(const Events& event);
 
-    /// A log that may have lost records with the latest event.
+    /// A log that may have lost records because of the latest event.
     struct Hit {
         const PartitionShadow* partition;
         std::int32_t broker;
@@ -54,43 +55,49 @@ public:
     };
     const std::vector<Hit>& hits() const { return hits_; }
 
-    /// Returns the first offset that faults may have removed from a log since it was last read.
-    /// While the log is being created or loaded, this includes the faults before.
+    /// Returns the first offset that faults may have removed from a log since the log was last
+    /// loaded. During the event that creates or loads the log, the result still includes the
+    /// earlier faults.
     std::optional<std::int64_t> lost_from(const PartitionShadow& partition,
                                           std::int32_t broker) const;
-    /// Returns the first damaged offset on the disk. Followers and consumers cannot read it until
-    /// another replica leads.
+    /// Returns the first damaged offset on the broker's disk. Followers and consumers cannot read
+    /// this offset until another replica becomes the leader.
     std::optional<std::int64_t> damaged_at(const PartitionShadow& partition,
                                            std::int32_t broker) const;
-    /// Returns the first offset at which a power failure may have undone a sync, until the log is
-    /// read.
+    /// Returns the first offset at which a power failure may have undone a sync. The value is
+    /// cleared when the log is loaded.
     std::optional<std::int64_t> undone_from(const PartitionShadow& partition,
                                             std::int32_t broker) const;
-    /// Returns true if a broker with a failed directory has another log than the one at `path`.
+    /// Returns true if the broker has had a failed log directory, and already has a log of this
+    /// partition at a path other than `path`.
     bool has_other_log(const PartitionShadow& partition, std::int32_t broker,
                        std::string_view path) const;
-    /// Returns the end of the records that a replica can still have: none after a wipe.
+    /// Returns the end offset of the records that a replica can still have. Returns 0 after a wipe.
     std::int64_t kept_end(const PartitionShadow& partition, std::int32_t broker) const;
-    /// Returns the directory of a log on the broker's disk: "/data/orders-0". Empty if unknown.
+    /// Returns a log's directory on the broker's disk, such as "/data/orders-0". The result is
+    /// empty if the directory is unknown.
     std::string_view directory_of(const PartitionShadow& partition, std::int32_t broker) const;
-    /// Returns the last event that may have removed records from a log, or 0 if there was none.
+    /// Returns the last event that may have removed records from a log, or 0 if there is no such
+    /// event.
     std::uint64_t struck_at(const PartitionShadow& partition, std::int32_t broker) const;
 
 private:
     struct Log {
         std::string directory = {};
-        std::int64_t loaded_end = 0;  // Its end when it was last read from the disk.
-        /// Files and directories that the disk reported as synced, with the first offset that a
-        /// power failure removes.
+        std::int64_t loaded_end = 0;  // The log end offset when the log was last loaded.
+        /// The files and directories that the disk wrongly reported as synced. Each path maps to
+        /// the first offset that a power failure would remove.
         std::map<std::string, std::int64_t> unsynced = {};
-        std::optional<std::int64_t> lost_pages_from = std::nullopt;  // The same, permanently.
+        /// The first offset whose pages a sync has lost. A later sync does not repair this loss.
+        std::optional<std::int64_t> lost_pages_from = std::nullopt;
         std::optional<std::int64_t> damaged_from = std::nullopt;
-        std::optional<std::int64_t> lost_from = std::nullopt;  // After a power failure or a wipe.
-        /// The first offset at which a power failure may have undone a sync, until the log is read.
+        std::optional<std::int64_t> lost_from = std::nullopt;  // Set by a power failure or a wipe.
+        /// The first offset at which a power failure may have undone a sync. The value is cleared
+        /// when the log is loaded.
         std::optional<std::int64_t> undone_from = std::nullopt;
         std::uint64_t struck_at = 0;
         bool has_unsynced_truncation = false;
-        bool has_lost_truncation = false;  // Its sync lost the pages.
+        bool has_lost_truncation = false;  // True if the sync of a truncation lost its pages.
     };
     struct ReplicaRef {
         const PartitionShadow& partition;
@@ -108,7 +115,7 @@ private:
     void on_sync(sim::HostId host, std::string_view path);
     void on_log(const sim::Event& event);
     void hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable);
-    /// Calls `visit(place)` for the logs of a host that have the file or directory.
+    /// Calls `visit(replica_ref)` for each log on the host that depends on this file or directory.
     template <class Visit>
     void for_logs_with(sim::HostId host, std::string_view path, Visit visit);
     std::string_view path_of(const sim::Event& event) const;
@@ -120,13 +127,13 @@ private:
     const IndexChecker& indexes_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
-    /// The hosts and directories of logs that are being created, and whose topic id is not synced.
-    /// A log without it is set aside.
+    /// The host and directory of each log that is being created and whose topic id is not synced. A
+    /// broker sets a log aside if the log has no topic id.
     std::set<std::pair<std::optional<sim::HostId>, std::string>> without_topic_id_;
-    std::set<std::int32_t> had_failed_directory_;  // Brokers.
-    std::uint64_t now_ = 0;                        // Event.
-    bool has_lied_ = false;                        // True if a log has unsynced files.
-    /// The log that the latest event has read, if any, and its end offset.
+    std::set<std::int32_t> had_failed_directory_;  // Broker ids.
+    std::uint64_t now_ = 0;                        // The id of the current event.
+    bool has_lied_ = false;  // True once a disk has ignored a sync for any log.
+    /// The log that the latest event created or loaded, if any, and that log's end offset.
     std::optional<std::pair<ReplicaKey, std::int64_t>> just_read_;
 };
 

@@ -14,14 +14,14 @@ using namespace model;
 
 namespace {
 
-// The wall clock at the start of a run: 2026-01-01T00:00:00Z.
+// The wall clock time at the start of a run, which is 2026-01-01T00:00:00Z.
 constexpr std::int64_t kWallMsAtStart = 1'767'225'600'000;
 
 std::int64_t true_ms(sim::Instant at) {
     return kWallMsAtStart + at.since_origin() / sim::Duration::milliseconds(1);
 }
 
-/// Formats a number of milliseconds in a suitable unit: "8 days", "90 s".
+/// Formats a number of milliseconds in a suitable unit, such as "8 days" or "90 s".
 std::string span_in_words(std::int64_t ms) {
     constexpr std::int64_t kDay = 86'400'000;
     if (ms >= 2 * kDay) return fmt::format("{} days", ms / kDay);
@@ -88,7 +88,7 @@ void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaLoca
                 fmt::format("no deletion above the high watermark {}", replica.high_watermark),
                 segment());
     }
-    const auto& segments = replica.segments;  // Empty if they are not known.
+    const auto& segments = replica.segments;  // Empty if the segments are unknown.
     const bool is_first = segments.empty() || (segments.front() == fact.base &&
                                                (segments.size() == 1 || segments[1] == fact.end));
     if (!is_first) {
@@ -119,8 +119,8 @@ Deletion RetentionChecker::judge(const SegmentDeleted& fact, const ReplicaLocati
     return deletion;
 }
 
-/// Checks the age of a deleted segment. Kafka deletes it if its largest timestamp is more than
-/// retention.ms before the wall clock of the broker.
+/// Checks the age of a deleted segment. Kafka deletes a segment if its largest timestamp is more
+/// than retention.ms behind the broker's wall clock.
 void RetentionChecker::check_age(Deletion& deletion, const ReplicaLocation& replica_ref,
                                  const RetentionTerms& terms, sim::Instant at) {
     if (!terms.ms) {
@@ -129,9 +129,9 @@ void RetentionChecker::check_age(Deletion& deletion, const ReplicaLocation& repl
                        fmt::format("[{}, {}) deleted", deletion.begin, deletion.end));
     }
     const auto batches = indexes_.sum(replica_ref.key, {deletion.begin, deletion.end});
-    if (!batches || batches->largest_timestamp_ms < 0) return;  // Unknown age.
+    if (!batches || batches->largest_timestamp_ms < 0) return;  // The age is unknown.
     const std::int64_t age_ms = true_ms(at + terms.date_shift) - batches->largest_timestamp_ms;
-    // A clock error of less than a hundredth of the limit is ignored.
+    // The checker ignores a clock error of less than 1% of the limit.
     deletion.is_due = age_ms >= *terms.ms - *terms.ms / 100;
     if (age_ms + terms.clock_ahead_ms + 1 >= *terms.ms) {
         if (!deletion.is_due) {
@@ -144,7 +144,8 @@ void RetentionChecker::check_age(Deletion& deletion, const ReplicaLocation& repl
         fmt::format("[{}, {}) deleted at an age of {} ms", deletion.begin, deletion.end, age_ms));
 }
 
-/// Checks the size. Kafka deletes a segment if the others still have at least retention.bytes.
+/// Checks a deletion by size. Kafka deletes a segment if the remaining segments still contain at
+/// least retention.bytes.
 void RetentionChecker::check_size(Deletion& deletion, const ReplicaLocation& replica_ref,
                                   const RetentionTerms& terms) {
     if (!terms.bytes) {

@@ -18,14 +18,15 @@
 
 namespace assize::checkers {
 
-/// The retention limits of a broker for a partition.
+/// The retention limits that a broker applies to a partition.
 struct RetentionTerms {
-    std::optional<std::int64_t> ms = std::nullopt;     // retention.ms; unset: no limit.
-    std::optional<std::int64_t> bytes = std::nullopt;  // retention.bytes; unset: no limit.
-    std::int64_t clock_ahead_ms = 0;  // Of the broker's wall clock; negative if it is behind.
-    sim::Duration date_shift = sim::Duration::zero();  // As in RunConfig.
-    /// The least age of a marker that compaction removes: delete.retention.ms. Zero if that was
-    /// changed, or if a clock was ever wrong.
+    std::optional<std::int64_t> ms = std::nullopt;     // retention.ms. Empty if unlimited.
+    std::optional<std::int64_t> bytes = std::nullopt;  // retention.bytes. Empty if unlimited.
+    /// How far the broker's wall clock is ahead. Negative if the clock is behind.
+    std::int64_t clock_ahead_ms = 0;
+    sim::Duration date_shift = sim::Duration::zero();  // See RunConfig::date_shift.
+    /// The minimum age at which compaction may remove a marker (delete.retention.ms). The value is
+    /// zero if that setting was changed, or if any clock was ever wrong.
     sim::Duration marker_age = sim::Duration::zero();
 };
 
@@ -36,43 +37,46 @@ struct Deletion {
     std::int64_t begin;  // The old log start offset.
     std::int64_t end;    // The new log start offset.
     Limit limit;
-    /// True if the limit requires the deletion according to the true time.
+    /// True if the deletion was due according to the true time, rather than the broker's clock.
     bool is_due = true;
-    /// The clock that caused an early deletion. Empty if it was due, or if no clock explains it.
+    /// Describes the wrong clock that caused an early deletion. Empty if the deletion was due, or
+    /// if no clock explains it.
     std::string early_because = {};
     sim::EventId event{0};
 };
-/// Returns the name for users: "retention.ms", "retention.bytes" or "DeleteRecords".
+/// Returns the name that users see: "retention.ms", "retention.bytes" or "DeleteRecords".
 std::string_view to_string(Deletion::Limit limit);
 
-/// Checks that retention deletes whole segments from the front of a log, only committed records,
-/// and only those beyond the limits of the topic. The age of records is determined by their
-/// timestamps and the true time, never by the broker.
+/// Checks that retention deletes only whole segments from the start of a log. The deleted records
+/// must be committed, and must exceed the topic's limits. The checker computes the age of records
+/// from their timestamps and the true time, and does not rely on the broker.
 ///
-/// A broker with a wrong wall clock, as in Kafka, deletes records that are due according to that
-/// clock. This violates no invariant, but the deletion is recorded as early.
+/// As in Kafka, a broker with a wrong wall clock deletes the records that are due according to that
+/// clock. Such a deletion is not a violation, but the checker records it as early.
 class RetentionChecker {
 public:
     using Events = EventOf<model::TopicDeleted, model::SegmentDeleted, model::LogStartMoved>;
 
-    /// Requires: the arguments outlive this object.
+    /// Requires: The arguments outlive this object.
     RetentionChecker(PartitionHistory& shadows, const IndexChecker& indexes, Violations& violations)
         : shadows_(shadows), indexes_(indexes), violations_(violations) {}
 
-    /// Requires: called before the shadows and the index checker are updated for this event.
+    /// Requires: The ReplicaShadows and the IndexChecker have not been updated for this event yet.
     void on_event(const Events& event);
 
-    /// Returns the limits of a broker for a partition such as "orders-0", or nothing if unknown.
+    /// A function that returns a broker's limits for a partition, such as "orders-0". It returns
+    /// std::nullopt if the limits are unknown.
     using Rule = std::function<std::optional<RetentionTerms>(std::string_view partition,
                                                              std::int32_t broker, sim::Instant at)>;
-    /// Sets the rule. Without one, each deletion is due.
+    /// Sets the rule. If no rule is set, every deletion counts as due.
     void set_rule(Rule rule) { rule_ = std::move(rule); }
     std::optional<RetentionTerms> terms(std::string_view partition, std::int32_t broker,
                                         sim::Instant at) const {
         return rule_ ? rule_(partition, broker, at) : std::nullopt;
     }
 
-    /// Returns the deletions in the logs of a partition by time. Empty for a deleted topic.
+    /// Returns the deletions in all logs of a partition, oldest first. The result is empty if the
+    /// topic was deleted.
     const std::vector<Deletion>& of(std::string_view partition) const;
 
 private:

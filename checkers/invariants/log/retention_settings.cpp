@@ -10,10 +10,10 @@ namespace assize::checkers {
 
 namespace {
 
-// Between the moment at which a broker applies metadata and the one at which its logs follow.
+// The time that a broker's logs may take to use a new setting after the broker has applied it.
 constexpr sim::Duration kSettling = sim::Duration::seconds(10);
 
-/// Returns a limit as the settings have it, where -1 is none.
+/// Parses the value of a limit. Returns std::nullopt for -1, which means unlimited.
 std::optional<std::int64_t> limit_of(std::string_view text) {
     std::int64_t number = -1;
     std::from_chars(text.data(), text.data() + text.size(), number);
@@ -67,7 +67,7 @@ void RetentionSettings::note_host(sim::HostId host, const sim::Event& event) {
 }
 
 sim::Duration RetentionSettings::Clock::ahead_at(sim::Instant at) const {
-    // In microseconds, since drift times nanoseconds may not fit.
+    // The calculation uses microseconds, because the drift times nanoseconds could overflow.
     const std::int64_t elapsed_us = (at - since) / sim::Duration::microseconds(1);
     return ahead + sim::Duration::microseconds(elapsed_us / 1000 * drift_ppb / 1'000'000);
 }
@@ -94,7 +94,8 @@ void RetentionSettings::on(const model::ConfigChanged& fact) {
 }
 
 void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) {
-    // Decisions of a controller that was replaced before they were committed never take effect.
+    // A decision never takes effect if its controller was replaced before the decision was
+    // committed.
     for (std::size_t i = 0; i < fact.epochs.size() && i < fact.epoch_begins.size(); ++i) {
         const std::int64_t end =
             i + 1 < fact.epoch_begins.size() ? fact.epoch_begins[i + 1] : fact.end;
@@ -114,7 +115,8 @@ void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) 
     applied.end = fact.end;
 }
 
-/// Returns true if the logs of a broker no longer follow the value before a change of a znode.
+/// Returns true if the broker applied this znode change so long ago that its logs no longer use the
+/// old value.
 bool RetentionSettings::has_settled(const Change& change, std::int32_t broker,
                                     sim::Instant at) const {
     const auto applied = znodes_.find({broker, change.topic});
@@ -135,7 +137,8 @@ void RetentionSettings::apply(const Change& change, std::string_view topic, Limi
             limits.bytes = change.value ? limit_of(value) : cluster.retention_bytes;
         }
     } else if (change.topic.empty() && change.value) {
-        // The default of all topics: whether this one has its own is not known.
+        // The default for all topics has changed. The checker does not know whether this topic
+        // overrides the default, so it uses the value that allows more deletions.
         const auto number = limit_of(value);
         if (change.key == "log.retention.ms") limits.ms = lower_of(limits.ms, number);
         if (change.key == "log.retention.bytes") limits.bytes = lower_of(limits.bytes, number);

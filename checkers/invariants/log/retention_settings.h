@@ -17,38 +17,39 @@
 
 namespace assize::checkers {
 
-/// The limits of retention that each broker knows, and the errors of their wall clocks, from the
-/// configuration of the run and from what was changed since then.
+/// Tracks the retention limits that each broker knows, and the error of each broker's wall clock.
+/// The values start from the run's configuration and follow all later changes.
 class RetentionSettings {
 public:
     using Events = EventOf<sim::ProcessStarted, sim::WallClockJumped, sim::WallDriftChanged,
                            model::ConfigChanged, model::MetadataApplied, model::ConfigZnodeApplied>;
 
-    /// Requires: both outlive this.
+    /// Requires: The arguments outlive this object.
     RetentionSettings(const RunConfig& setup, const sim::Trace& trace)
         : setup_(setup), trace_(trace) {}
 
     void on_event(const Events& event);
 
-    /// Returns the terms of a broker for a partition, "orders-0". If a limit was changed a moment
-    /// ago, the older one counts, too, as long as it is lower. Returns nothing if the topic is not
-    /// known.
+    /// Returns the limits that a broker applies to a partition, such as "orders-0". If a limit has
+    /// just changed, the result has the lower of the old and the new value. Returns std::nullopt if
+    /// the topic is unknown.
     std::optional<RetentionTerms> terms(std::string_view partition, std::int32_t broker,
                                         sim::Instant at) const;
 
 private:
-    /// A dynamic setting, as decided at an offset of the metadata log, or at a zxid.
+    /// A change of a dynamic setting. `offset` is its offset in the metadata log, or its zxid.
     struct Change {
         std::int64_t offset;
-        std::int32_t epoch;  // Of the controller.
-        std::string topic;   // Empty: a default of all topics.
+        std::int32_t epoch;  // The controller's epoch.
+        std::string topic;   // Empty if the setting is a default for all topics.
         std::string key;
         std::optional<std::string> value;
     };
     /// The part of the metadata log that a broker has applied.
     struct Applied {
         std::int64_t end = 0;
-        std::int64_t end_before = 0;  // Before the last step that changed a setting.
+        /// The value of `end` before the broker last applied a change of a setting.
+        std::int64_t end_before = 0;
         sim::Instant changed_at = sim::Instant::origin();
     };
     struct Limits {
@@ -56,7 +57,8 @@ private:
         std::optional<std::int64_t> bytes;
         bool deletes;
     };
-    /// The error of a wall clock: `ahead` at `since`, and growing.
+    /// The error of a wall clock. The error was `ahead` at the time `since`, and grows by the
+    /// drift.
     struct Clock {
         sim::Duration ahead = sim::Duration::zero();
         std::int64_t drift_ppb = 0;
@@ -77,7 +79,8 @@ private:
     const sim::Trace& trace_;
     std::vector<Change> changes_;  // By offset.
     std::map<std::int32_t, Applied> applied_;
-    /// With ZooKeeper, by broker and Change::topic: the times at which it first applied each zxid.
+    /// The time at which a broker first applied each zxid. The outer key is the broker and
+    /// Change::topic. Used only with ZooKeeper.
     std::map<std::pair<std::int32_t, std::string>, std::map<std::int64_t, sim::Instant>> znodes_;
     std::map<std::int32_t, sim::HostId> host_of_;  // By broker.
     std::map<sim::HostId, Clock> clocks_;          // By host.

@@ -12,7 +12,8 @@ using namespace model;
 
 namespace {
 
-constexpr std::int64_t kSequencesInAll = std::int64_t{1} << 31;  // Followed by 0.
+/// Sequence numbers wrap around to 0 at this value.
+constexpr std::int64_t kSequencesInAll = std::int64_t{1} << 31;
 
 ProducerStep step_of(const BatchAppended& fact) {
     using Kind = ProducerStep::Kind;
@@ -132,8 +133,9 @@ void ProducerChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) 
 
 // --- Rebuilt states ------------------------------------------------------------------------
 
-/// Compaction retains the last batches of each producer, which determine its state. If a truncation
-/// removes them, any of the earlier ones may be missing.
+/// Removes the batches above `end` from the known state. Compaction retains each producer's last
+/// batches, because they determine the producer's state. If a truncation removes these batches, any
+/// earlier batch may be missing.
 void ProducerChecker::cut(Known& known, std::int64_t end) {
     for (auto& [id, producer] : known.producers) {
         producer.history.cut(end);
@@ -148,14 +150,16 @@ void ProducerChecker::cut(Known& known, std::int64_t end) {
     known.cleaned_end = std::min(known.cleaned_end, end);
 }
 
-/// Called when the log rebuilds its state. The next fact has the result, if there are producers.
+/// Called when the log rebuilds its state. If the log has producers, the next event reports the new
+/// state.
 void ProducerChecker::begin_rebuild(Log& log, const ReplicaRef& replica_ref) {
     log.is_rebuilt = true;
     log.rebuilt_at = violations_.event();
     open_.insert(replica_ref.key);
 }
 
-/// Called when a rebuilt state must have been reported. If it was not, the log has no producers.
+/// Called at a point where the log must already have reported its rebuilt state. If no report has
+/// arrived, the rebuilt state has no producers.
 void ProducerChecker::settle(const ReplicaRef& replica_ref) {
     if (open_.empty()) return;
     Log* const log = find(replica_ref);

@@ -14,14 +14,18 @@
 
 namespace assize::checkers {
 
-/// Checks that the producer state of a log follows from its batches, after each batch and after
-/// each rebuild. The same rule applies to all replicas, so they agree at equal offsets.
+/// Checks that a log's producer state matches the log's batches. The state is checked after each
+/// batch and after each rebuild. The same rule applies to all replicas, so replicas with equal
+/// offsets have equal states.
 ///
-/// A state that was rebuilt after a load or a truncation may lack batches that are no longer on the
-/// disk: those below an earlier log start offset, those before the producer expired, and, if the
-/// log was truncated within its compacted part, any batch there. From then on, the checker uses the
-/// state that the log reported. It does the same after damage to the disk, and for a log that is
-/// older than the trace.
+/// A log rebuilds its state after a load or a truncation. The rebuilt state may leave out these
+/// batches, because they may no longer be on the disk:
+/// - batches below an earlier log start offset;
+/// - batches from before the producer expired;
+/// - any batch in the compacted part of the log, if the log was truncated within that part.
+///
+/// After a rebuild, the checker continues from the state that the log reported. The checker also
+/// accepts the reported state after disk damage, and for a log that is older than the trace.
 ///
 /// Memory: 24 bytes for each batch of an idempotent producer in each log.
 class ProducerChecker {
@@ -37,16 +41,19 @@ public:
                     Violations& violations)
         : shadows_(shadows), processes_(processes), violations_(violations) {}
 
-    /// Requires: called before the shadows are updated for this event.
+    /// Requires: The ReplicaShadows have not been updated for this event yet.
     void on_event(const Events& event);
 
 private:
     struct Producer {
         ProducerHistory history = {};
-        std::optional<ProducerMemory> memory = std::nullopt;  // Reported by the log, then updated.
-        std::int64_t expired_below = 0;                       // The log end offset when it expired.
-        std::int64_t compacted_below = 0;  // Any of its batches below may be missing.
-        std::int64_t cleaned_to = 0;       // The log end offset at the last compaction.
+        /// The state that the log last reported, updated with all later batches.
+        std::optional<ProducerMemory> memory = std::nullopt;
+        std::int64_t expired_below = 0;  // The log end offset when the producer expired.
+        /// Any of the producer's batches below this offset may be missing.
+        std::int64_t compacted_below = 0;
+        /// The end offset of the producer's last batch at the time of the last compaction.
+        std::int64_t cleaned_to = 0;
         sim::EventId appended_at{0};
     };
     struct Known {
@@ -59,8 +66,9 @@ private:
         /// The state before a truncation that is not durable yet. A restart may undo the
         /// truncation.
         std::optional<Known> before_cut = std::nullopt;
-        bool complete = true;     // True if all its batches are known.
-        bool is_rebuilt = false;  // The new state has not been reported yet.
+        bool complete = true;  // True if the checker knows all batches of this log.
+        /// True if the log has rebuilt its state, but has not reported the new state yet.
+        bool is_rebuilt = false;
         sim::EventId rebuilt_at{0};
     };
     using ReplicaRef = ReplicaLocation;
@@ -93,8 +101,8 @@ private:
     PartitionHistory& shadows_;
     const ProcessHistory& processes_;
     Violations& violations_;
-    std::map<ReplicaKey, Log> logs_;  // Only logs with idempotent producers.
-    std::set<ReplicaKey> open_;       // Logs that were rebuilt since their last batch.
+    std::map<ReplicaKey, Log> logs_;  // Contains only logs with idempotent producers.
+    std::set<ReplicaKey> open_;  // The logs that have rebuilt their state since their last batch.
 };
 
 }  // namespace assize::checkers

@@ -56,10 +56,11 @@ std::optional<ProducerMemory> ProducerHistory::fold() const {
 
 namespace {
 
-constexpr std::int64_t kOther = -2;  // Any value except the expected one.
+constexpr std::int64_t kOther = -2;  // Stands for any value except the expected value.
 
-/// Replaces all values that differ from `wanted` by the same one. They cannot match any more unless
-/// a later batch changes them. This keeps the number of different states small.
+/// Replaces each field that differs from `wanted` with kOther. Such a field cannot match unless a
+/// later batch changes it, so its exact value does not matter. The replacement keeps the number of
+/// distinct states small.
 std::optional<ProducerMemory> compared(std::optional<ProducerMemory> memory,
                                        const std::optional<ProducerMemory>& wanted) {
     if (!memory) return memory;

@@ -11,23 +11,27 @@ namespace assize::checkers {
 /// The state of one producer in a log.
 struct ProducerMemory {
     std::int64_t epoch;
-    std::optional<std::int64_t> last_sequence = std::nullopt;      // In that epoch.
-    std::optional<std::int64_t> coordinator_epoch = std::nullopt;  // Of the last marker.
-    std::optional<std::int64_t> txn_first_offset = std::nullopt;   // Of the open transaction.
+    /// The last sequence number in `epoch`.
+    std::optional<std::int64_t> last_sequence = std::nullopt;
+    /// The coordinator epoch of the last marker.
+    std::optional<std::int64_t> coordinator_epoch = std::nullopt;
+    /// The first offset of the open transaction.
+    std::optional<std::int64_t> txn_first_offset = std::nullopt;
 
     bool operator==(const ProducerMemory&) const = default;
 };
 
-/// Formats a state: "epoch 0, sequence 9, a transaction from 40 on", or "nothing" if unset.
+/// Formats a state, such as "epoch 0, sequence 9, a transaction from 40 on". Returns "nothing" if
+/// `memory` is empty.
 std::string to_string(const std::optional<ProducerMemory>& memory);
 
-/// The part of a producer's batch that affects its state.
+/// The fields of a batch that affect its producer's state.
 struct ProducerStep {
     enum class Kind : std::uint8_t { kData, kTransactional, kControl, kMarker };
     std::int64_t base;
-    std::int32_t count;                   // Number of offsets.
-    std::int32_t last_sequence;           // -1: none.
-    std::int32_t coordinator_epoch = -1;  // Only for markers.
+    std::int32_t count;                   // The number of offsets.
+    std::int32_t last_sequence;           // -1 if the batch has no sequence numbers.
+    std::int32_t coordinator_epoch = -1;  // Set only for markers.
     std::int16_t epoch = 0;
     Kind kind = Kind::kData;
 
@@ -42,7 +46,8 @@ void remember(std::optional<ProducerMemory>& memory, const ProducerStep& step);
 class ProducerHistory {
 public:
     void add(const ProducerStep& step) { steps_.push_back(step); }
-    /// Marks the last batch as the end of a transaction. Returns false if it is not at that offset.
+    /// Turns the last batch into a transaction marker. Returns false if the last batch does not
+    /// start at `base`.
     bool mark(std::int64_t base, std::int32_t coordinator_epoch);
     /// Removes the batches that end above `end`.
     void cut(std::int64_t end);
@@ -52,17 +57,20 @@ public:
     /// Returns the state after all batches.
     std::optional<ProducerMemory> fold() const;
 
-    /// The batches that may be missing in the files from which a state is rebuilt.
+    /// Describes which batches may be missing from the files that a state is rebuilt from.
     struct Missing {
-        std::int64_t first_below = 0;    // Any number of first batches that begin below.
-        std::int64_t any_below = 0;      // Any batches that begin below: it was compacted.
-        std::int64_t markers_below = 0;  // The content of markers below: compaction empties them.
+        /// Any prefix of the batches that start below this offset may be missing.
+        std::int64_t first_below = 0;
+        /// Any batch that starts below this offset may be missing, because the log was compacted.
+        std::int64_t any_below = 0;
+        /// Markers below this offset may be empty, because compaction removes their content.
+        std::int64_t markers_below = 0;
     };
     /// Returns true if `memory` can result from the batches in the files.
     bool allows(const std::optional<ProducerMemory>& memory, const Missing& missing) const;
 
 private:
-    std::vector<ProducerStep> steps_;  // By base.
+    std::vector<ProducerStep> steps_;  // Sorted by base offset.
 };
 
 }  // namespace assize::checkers

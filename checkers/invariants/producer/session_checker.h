@@ -13,9 +13,9 @@
 
 namespace assize::checkers {
 
-/// Checks that a producer id and epoch belong to one producer, and that an idempotent producer has
-/// at most five batches of a partition in flight to a leader, since a log only stores the last
-/// five.
+/// Checks that each combination of a producer id and an epoch belongs to one producer. Also checks
+/// that an idempotent producer has at most five batches per partition in flight to a leader. The
+/// limit exists because a log remembers only a producer's last five batches.
 class SessionChecker {
 public:
     using Events = EventOf<model::ProducerBatchSent, model::ProducerBatchAcknowledged,
@@ -32,7 +32,8 @@ private:
         Session session;
         sim::EventId event;
     };
-    /// The batches of a partition in flight to the last broker that was sent one.
+    /// The number of a partition's batches that are in flight to the broker that the producer last
+    /// sent a batch to.
     struct ToLeader {
         std::int32_t broker;
         std::int32_t batches = 0;

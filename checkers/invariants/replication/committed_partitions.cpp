@@ -78,8 +78,8 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     check(static_cast<std::int32_t>(now.isr.size()) < now.min_isr || now.elr.empty(),
           "no ELR when enough are in sync");
     check(!now.leader || contains(now.isr, *now.leader), "a leader that is in sync");
-    // A replica may be in both lists, if a reassignment is replaced by one back to the old
-    // replicas.
+    // A replica may be in both `adding` and `removing`. This happens if a reassignment is replaced
+    // by a reassignment back to the old replicas.
     if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
         violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                         "replicas to add and to remove, of the replicas",
@@ -107,8 +107,8 @@ void CommittedPartitions::check_epochs(const Partition& before, const PartitionC
           fmt::format("a leader epoch beyond {} for another leader", old.leader_epoch));
 }
 
-/// Checks that a reassignment ends when all added replicas are in sync, and all target replicas if
-/// it removes more replicas than it adds.
+/// Checks that a reassignment ends only when all added replicas are in sync. If the reassignment
+/// removes more replicas than it adds, all target replicas must be in sync.
 void CommittedPartitions::check_reassignment(const Partition& before, const PartitionChanged& now,
                                              sim::EventId at) {
     using namespace broker_lists;
@@ -119,7 +119,8 @@ void CommittedPartitions::check_reassignment(const Partition& before, const Part
         are_apart(now.replicas, old.removing) && includes(now.replicas, old.adding);
     if (!completed) return;
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
-    // An unclean election in the same change replaces the ISR that has ended the reassignment.
+    // If the same change also has an unclean election, the election overwrites the ISR that
+    // completed the reassignment. The previous ISR is accepted in that case.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
     violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                     fmt::format("all of {} in sync when the reassignment ends", list(awaited)),

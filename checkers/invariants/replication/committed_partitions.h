@@ -13,29 +13,32 @@
 
 namespace assize::checkers {
 
-/// The committed states of partitions, wherever the cluster keeps its metadata. Checks their
-/// epochs, ISRs, ELRs and reassignments, and passes the states to the checks of replication.
+/// Holds the committed state of each partition, with KRaft or with ZooKeeper. Checks the epochs,
+/// ISRs, ELRs and reassignments in these states, and passes the states to the ReplicationChecker.
 ///
-/// The ControllerChecker finds what is committed with KRaft, and KafkaZnodes with ZooKeeper.
+/// The committed states come from ControllerChecker with KRaft, and from KafkaZnodes with
+/// ZooKeeper.
 class CommittedPartitions {
 public:
-    /// Requires: both outlive this.
+    /// Requires: The arguments outlive this object.
     CommittedPartitions(ReplicationChecker& replication, Violations& violations)
         : replication_(replication), violations_(violations) {}
 
-    /// A change of a partition that is committed.
+    /// A committed change of a partition.
     struct Change {
         const model::PartitionChanged& state;
         PartitionShadow* logs;  // Null if unknown.
         sim::EventId decided_at;
-        /// True if only the replicas changed, and these are stored apart from the epochs.
+        /// True if only the replica assignment changed, and the assignment is stored separately
+        /// from the epochs.
         bool is_of_assignment = false;
-        /// Members of the ISR that a leader may be told to ignore. None with KRaft.
+        /// The ISR members that a leader may be told to ignore. Always empty with KRaft.
         std::vector<std::int32_t> leaving = {};
     };
     void commit(const Change& change);
 
-    /// Returns the committed state of the partition that a change is about, or null.
+    /// Returns the last committed state of the partition that `change` refers to. Returns null if
+    /// the partition has no committed state.
     const model::PartitionChanged* before(const model::PartitionChanged& change) const;
 
 private:
@@ -51,14 +54,14 @@ private:
 
     ReplicationChecker& replication_;
     Violations& violations_;
-    /// By topic id and index.
+    /// Keyed by topic id and partition index.
     std::map<std::pair<std::string, std::int32_t>, Partition> partitions_;
 };
 
-/// The reason of unclean elections that an ElectLeaders request caused.
+/// The `reason` of an unclean election that an ElectLeaders request caused.
 inline constexpr std::string_view kElectedByOperator = "elect_leaders_unclean";
 
-// Lists of brokers, as facts have them.
+// A list of broker ids, in the form that events use.
 namespace broker_lists {
 
 using Numbers = std::vector<std::int32_t>;
@@ -66,7 +69,7 @@ using Numbers = std::vector<std::int32_t>;
 bool contains(const Numbers& all, std::int32_t one);
 bool includes(const Numbers& all, const Numbers& some);
 bool are_apart(const Numbers& some, const Numbers& others);
-/// Returns "[1, 2]".
+/// Formats a list, such as "[1, 2]".
 std::string list(const Numbers& numbers);
 
 }  // namespace broker_lists

@@ -22,7 +22,8 @@ void DirectoryChecker::on_event(const Events& event) {
                                       });
 }
 
-/// Allows activity at the time of the failure, since it may have begun before.
+/// Reports activity of a replica whose directory has failed. Activity at the exact time of the
+/// failure is allowed, because it may have started before the failure.
 void DirectoryChecker::on_activity(const sim::Event& event, const PartitionShadow& partition,
                                    std::int32_t broker) {
     const auto found = failures_.find(broker);

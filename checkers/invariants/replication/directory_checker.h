@@ -15,7 +15,8 @@
 
 namespace assize::checkers {
 
-/// Checks that a replica in a failed log directory has no role until its broker restarts.
+/// Checks that a replica in a failed log directory neither leads nor follows until its broker
+/// restarts.
 /// Source: Kafka, ReplicaManager.handleLogDirFailure.
 class DirectoryChecker {
 public:
@@ -23,7 +24,7 @@ public:
         EventOf<model::LogDirectoryFailed, model::BecameLeader, model::BecameFollower,
                 model::FollowerStateUpdated, model::FollowerReadServed, model::IsrChangeProposed>;
 
-    /// Requires: the arguments outlive this object.
+    /// Requires: The arguments outlive this object.
     DirectoryChecker(PartitionHistory& shadows, const ProcessHistory& processes,
                      const LogDamage& damage, Violations& violations)
         : shadows_(shadows), processes_(processes), damage_(damage), violations_(violations) {}

@@ -9,12 +9,13 @@
 
 namespace assize::checkers {
 
-/// The replicas of a partition that left the ISR but must remain eligible as leaders (KIP-966).
-/// While fewer than min.insync.replicas replicas are in sync nothing is committed, so these
+/// Tracks the replicas of a partition that left the ISR but must remain eligible as leaders
+/// (KIP-966). No record is committed while the ISR is smaller than min.insync.replicas, so these
 /// replicas have all committed records.
 ///
-/// This follows from the ISRs and from the faults. It does not use the ELR of the controller, which
-/// may be wrong. A replica is left out once it has registered after an unclean shutdown.
+/// This class derives the set from the ISR changes and the faults. It does not use the controller's
+/// ELR, which may be wrong. A replica stops being eligible when its broker registers after an
+/// unclean shutdown.
 /// Source: docs/kafka/rules.md#loss-of-records
 class EligibleReplicas {
 public:
@@ -25,18 +26,18 @@ public:
         const Brokers& replicas;
         const Brokers& isr;
         std::int32_t min_isr;
-        bool unclean;  // The leader was elected from outside of ISR and ELR.
+        bool unclean;  // True if the new leader was in neither the ISR nor the ELR.
         sim::EventId decided_at;
     };
     void on_change(const Change& change);
 
-    /// Returns the eligible replicas outside of the ISR. `valid_since`: the event of the last
-    /// change of min.insync.replicas, which makes earlier members ineligible.
+    /// Returns the eligible replicas that are not in the ISR. `valid_since` is the event that last
+    /// changed min.insync.replicas. Replicas that left the ISR before that event are not eligible.
     Brokers find(const ProcessHistory& processes, sim::EventId valid_since) const;
 
 private:
     struct Member {
-        std::uint64_t joined_at;  // The ISR.
+        std::uint64_t joined_at;  // The event at which the replica joined the ISR.
         std::uint64_t left_at = 0;
     };
     std::map<std::int32_t, Member> in_sync_;

@@ -10,18 +10,26 @@
 
 namespace assize::checkers {
 
-/// A reason why the log of a replica may differ from the committed records below its end. Kafka
-/// does not notice that: the replica can join the ISR, and be elected.
+/// A reason why a replica's log may differ from the committed records below its log end offset.
+/// Kafka does not notice the difference, so the replica can join the ISR and be elected.
 struct UndetectedDivergence {
     enum class Cause : std::uint8_t {
-        kFalseSync,     // Its disk lost writes or a truncation that it had reported as synced.
+        /// The replica's disk lost writes or a truncation that the disk had reported as synced.
+        kFalseSync,
         kMissedMarker,  // Compaction removed a marker before the replica had copied it.
-        kSecondLog,     // It has another log in a directory that had failed.
-        kEmptyEnd,      // It was truncated where compaction had left no record, and then restarted.
-        kDeletedEpoch,  // It kept divergent records, since the leader had deleted those offsets.
-        kDeletedDivergence,  // It deleted divergent records, so no epoch made it truncate.
-        kCompactedEpoch,     // It kept divergent records, since its leader never got those offsets.
-        kReusedEpoch,        // Its leader lost records, and went on in the same epoch.
+        kSecondLog,     // The replica has a second log in a directory that had failed.
+        /// The replica truncated its log at an offset where compaction had left no record, and then
+        /// restarted.
+        kEmptyEnd,
+        /// The replica kept divergent records, because the leader had deleted those offsets.
+        kDeletedEpoch,
+        /// The replica deleted its divergent records, so no epoch mismatch made it truncate.
+        kDeletedDivergence,
+        /// The replica kept divergent records, because compaction kept its leader from ever
+        /// receiving those offsets.
+        kCompactedEpoch,
+        /// The replica's leader lost records, and continued to write in the same epoch.
+        kReusedEpoch,
     };
     Cause cause;
     std::int64_t from;  // The offsets [from, end) may differ.
@@ -29,59 +37,68 @@ struct UndetectedDivergence {
     sim::EventId since;
 };
 
-/// Returns a phrase about the replica: "its disk had lost ...".
+/// Returns a description of what happened to the replica, such as "its disk had ignored ...".
 std::string_view to_string(UndetectedDivergence::Cause cause);
 
-/// Committed records that a new leader does not have: they are gone.
-/// An unclean election is recorded even if no record is missing (begin == end): a leader of an
-/// earlier epoch that has not heard of it may still acknowledge records, which are lost then.
+/// A range of committed records that are lost because a new leader does not have them.
+///
+/// An unclean election is recorded as a Loss even if no record is missing (begin == end). The
+/// reason is that an old leader may not know about the election yet. That leader may still
+/// acknowledge records, and these records are lost.
 struct Loss {
     enum class Cause : std::uint8_t {
-        kNone,             // The records had to be there.
+        kNone,             // Nothing allows the loss.
         kUncleanElection,  // The new leader was neither in the ISR nor in the ELR.
-        kStaleMinIsr,   // The new leader was in the ELR, but its predecessor did not wait for it.
-        kAllLost,       // Faults took records from the logs of all members of ISR and ELR.
+        /// The new leader was in the ELR, but the previous leader did not wait for it.
+        kStaleMinIsr,
+        kAllLost,  // Faults removed records from the logs of all members of the ISR and the ELR.
         kMetadataLost,  // The quorum had lost committed metadata, so the ISR may be wrong.
-        kUndetectedDivergence,  // The log of the new leader may differ, and it does not know that.
-        // Only with ZooKeeper. A fault took records from the new leader, which was in the ISR ...
-        kUnnoticedRestart,   // ... since no controller saw it go.
-        kStaleIsrExpansion,  // ... by a request from before the fault.
-        /// Only with ZooKeeper. A change of a reassignment deleted the logs of the whole ISR.
+        /// The new leader's log may differ from the committed records, and Kafka has not noticed.
+        kUndetectedDivergence,
+        /// A fault removed records from the new leader. The broker stayed in the ISR because no
+        /// controller noticed its restart. This happens only with ZooKeeper.
+        kUnnoticedRestart,
+        /// A fault removed records from the new leader. The broker joined the ISR through a request
+        /// from before the fault. This happens only with ZooKeeper.
+        kStaleIsrExpansion,
+        /// A change to a reassignment deleted the logs of all ISR members. This happens only with
+        /// ZooKeeper.
         kIsrDropped,
     };
-    std::string partition;   // "orders-0"
-    std::int64_t begin = 0;  // The first missing offset ...
-    std::int64_t end = 0;    // ... of those committed below this one.
+    std::string partition;   // For example, "orders-0".
+    std::int64_t begin = 0;  // The first missing offset.
+    std::int64_t end = 0;    // The end offset of the committed records.
     std::int32_t leader;
     std::int32_t leader_epoch;
-    sim::EventId elected_at;  // When the new leader began to lead.
+    sim::EventId elected_at;  // The event at which the new leader started to lead.
     Cause cause = Cause::kNone;
-    std::vector<sim::EventId> because = {};  // The election, or the faults.
+    std::vector<sim::EventId> because = {};  // The election or the faults that caused the loss.
     std::optional<UndetectedDivergence> difference = std::nullopt;
-    std::vector<std::int32_t> struck = {};  // The brokers from which faults took the records.
-    /// The creation of a partition of the same name, after the topic was deleted. The loss allows
-    /// nothing from then on.
+    std::vector<std::int32_t> struck = {};  // The brokers that lost the records because of faults.
+    /// The event that created a new partition with the same name after the topic was deleted. The
+    /// loss does not excuse any missing record after this event.
     std::optional<sim::EventId> ended_at = std::nullopt;
 
     bool is_legal() const { return cause != Cause::kNone; }
-    /// Returns true if the loss is in the partition that has this name now.
+    /// Returns true if the loss is in the partition that currently has this name.
     bool is_in(std::string_view name) const { return partition == name && !ended_at; }
-    /// Returns why it is allowed. Empty if it is not.
+    /// Returns the reason why the loss is allowed. The result is empty if the loss is not allowed.
     std::string cause_in_words() const;
-    /// Returns true if the loss takes a record that a leader of that epoch acknowledged.
+    /// Returns true if the loss includes the record that the leader of `epoch` acknowledged at
+    /// `offset` of the partition `from`.
     bool takes(std::string_view from, std::int64_t offset, std::int32_t epoch) const {
         return partition == from && offset >= begin && epoch < leader_epoch &&
                (!difference || offset < difference->end);
     }
 };
 
-/// The election of a leader of KRaft's quorum, or of ZooKeeper, that lost committed metadata.
+/// An election in the KRaft quorum or in ZooKeeper that lost committed metadata.
 struct FatalElection {
-    std::int32_t voter;  // The one whose disk had lost synced data.
+    std::int32_t voter;  // The voter whose disk had lost synced data.
     std::int32_t leader;
     std::int32_t epoch;
     sim::EventId won_at;
-    sim::EventId seen_at;  // The first violated invariant that followed from it.
+    sim::EventId seen_at;  // The event at which the election first caused an invariant to fail.
 };
 
 }  // namespace assize::checkers

@@ -64,8 +64,8 @@ void LossOracle::on_event(const Events& event) {
     }
 }
 
-/// Deleted records are no longer committed. They can come back: a replica that has not heard of the
-/// leader's log start may lead next.
+/// Stops counting deleted records as committed. These records can come back, because the next
+/// leader may be a replica that never learned the new log start offset.
 void LossOracle::on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact) {
     Ghost& ghost = ghost_of(partition);
     if (ghost.latest_leader == fact.broker) ghost.committed.cut_begin(fact.to);
@@ -112,7 +112,8 @@ std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionS
     const auto missing =
         partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start,
                                         std::min(shadow->end, ghost.committed_end));
-    // A log must not end among removed records either: their offsets would be used again.
+    // A log also must not end within a range of removed records, because their offsets would be
+    // reused.
     return missing
                ? missing
                : ghost.committed.first_missing_in(shadow->runs, shadow->end, ghost.committed_end);
@@ -136,8 +137,11 @@ std::int64_t LossOracle::committed_end(const PartitionShadow& partition) const {
     return partition.number < ghosts_.size() ? ghosts_[partition.number].committed_end : 0;
 }
 
-/// O2. A loss stays allowed until the next replica leads, whatever happens to the logs until then.
-/// If a broker outside of E was elected, its own damage allows nothing: E is what it was before.
+/// Notes whether all eligible replicas are tainted, which allows a loss (rule O2). The loss stays
+/// allowed until the next replica becomes the leader, even if the logs change before then.
+///
+/// If a broker that was not eligible has been elected, damage to that broker's log does not allow a
+/// loss. Only the replicas that were eligible before the election count.
 void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost) {
     if (ghost.is_led_from_outside) return;
     Taints all;
@@ -145,7 +149,7 @@ void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& 
         if (!is_tainted(partition, broker)) return;
         all.emplace(broker, ghost.tainted.at(broker));
     }
-    // An ISR change that was in flight can add a member later.
+    // An ISR change that was already in flight can add another member later.
     if (!ghost.all_lost) ghost.all_lost.emplace();
     ghost.all_lost->merge(all);
 }
@@ -160,7 +164,7 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
     const Ghost* ghost = latest_ghost(partition);
     if (!ghost || !ghost->all_lost) return std::nullopt;
     if (ghost->all_lost->empty()) {
-        // E is empty after a change of min.insync.replicas has cleared the ELR.
+        // No replica is eligible, because a change of min.insync.replicas has cleared the ELR.
         const auto& leader = ghost->latest_leader;
         const bool was_struck = leader && damage_.struck_at(*ghost->partition, *leader) > 0;
         return was_struck ? std::optional<std::int64_t>(0) : std::nullopt;

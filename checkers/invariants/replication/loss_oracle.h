@@ -21,22 +21,31 @@
 
 namespace assize::checkers {
 
-/// Tracks what is committed in each partition, which replicas may be elected, and which of them
-/// lost records by faults; decides whether the loss of a committed record is allowed.
+/// Decides whether the loss of a committed record is allowed. For each partition, the oracle tracks
+/// the committed records, the replicas that may be elected, and the replicas that lost records
+/// because of faults.
 ///
-/// Committed are all records below a high watermark that the leader of the latest epoch reached,
-/// until they are deleted. E is the set of brokers in the ISR or the ELR of the committed metadata,
-/// and, if ELRs are enabled, those that must be in the ELR (EligibleReplicas).
-/// A member of E is tainted from the offset where a fault may have taken its records (LogDamage),
-/// until it has all committed records again; with ZooKeeper also those that the leader may still
-/// commit by a fetch from before the fault. A log that became shorter without a fault taints
-/// nothing. O1: each member of E that is not tainted has all committed records. O2: a loss is
-/// allowed after an unclean election that was permitted; or, from the offset on where
-///     the new leader is tainted, after all of E were tainted; or if the CauseTrackers know why the
-///     new leader may lack the records;
-///     or, with ZooKeeper, from the offset on where the new leader is tainted, if it stayed in the
-///     ISR across a change of the controller, or the CauseTrackers know why it could join the ISR.
-/// O3: what the next leader lacks is gone, and no longer committed.
+/// The rules use these terms:
+/// - A record is *committed* once it is below the high watermark of the leader in the latest epoch.
+///   The record stays committed until it is deleted.
+/// - The *eligible* replicas are the members of the ISR and the ELR in the committed metadata. If
+///   ELRs are enabled, the replicas that must be in the ELR are also eligible (EligibleReplicas).
+/// - An eligible replica is *tainted* from the first offset that a fault may have removed from its
+///   log (LogDamage). It stays tainted until it has all committed records again. With ZooKeeper,
+///   it also needs the records that the leader may still commit based on a fetch from before the
+///   fault. A log that became shorter without a fault does not taint its replica.
+///
+/// The rules are:
+/// - O1: Each eligible replica that is not tainted has all committed records.
+/// - O2: A loss is allowed in each of these cases:
+///   a. There was a permitted unclean election.
+///   b. All eligible replicas were tainted.
+///   c. The CauseTrackers know why the new leader may be missing the records.
+///   d. With ZooKeeper, the new leader is tainted, and either it stayed in the ISR while the
+///      controller changed, or the CauseTrackers know why it could join the ISR.
+///   Cases b and d allow the loss only from the offset at which the new leader is tainted.
+/// - O3: Records that the next leader is missing are lost, and no longer count as committed.
+///
 /// Source: docs/kafka/rules.md#loss-of-records.
 class LossOracle {
 public:
@@ -47,7 +56,7 @@ public:
 
     using Brokers = std::set<std::int32_t>;
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments outlive this object.
     LossOracle(PartitionHistory& shadows, const ProcessHistory& processes, const LogDamage& damage)
         : shadows_(shadows), processes_(processes), damage_(damage) {}
 
@@ -61,111 +70,127 @@ public:
         Brokers elr = {};
         Brokers last_known_elr = {};
         std::int32_t min_isr = 1;
-        bool by_operator = false;           // An operator asked for an unclean election.
-        bool adds_removed_replica = false;  // A reassignment adds and removes the same replica.
-        Brokers leaving = {};  // The replicas that a reassignment removes, or has dropped.
+        bool by_operator = false;  // True if an operator requested an unclean election.
+        /// True if a reassignment both adds and removes a replica.
+        bool adds_removed_replica = false;
+        Brokers leaving = {};  // The replicas that a reassignment is removing or has removed.
         sim::EventId decided_at{0};
 
-        /// Returns the members of ISR and ELR.
+        /// Returns the members of the ISR and the ELR.
         Brokers eligible() const;
     };
 
-    /// Returns true if unclean.leader.election.enable is on for a partition, "orders-0".
+    /// A function that returns true if unclean.leader.election.enable is on for a partition, such
+    /// as "orders-0".
     using UncleanRule = std::function<bool(std::string_view partition)>;
-    /// Without a rule each unclean election is permitted. With one only those that it permits,
-    /// those that an operator asked for, and the election of the last known leader (KIP-966).
+    /// Sets the rule for unclean elections. If no rule is set, every unclean election is permitted.
+    /// Even with a rule, the oracle permits elections that an operator requested, and the election
+    /// of the last known leader (KIP-966).
     void set_unclean_rule(UncleanRule rule) { may_elect_uncleanly_ = std::move(rule); }
 
-    /// Without trackers, no loss has a known bug as its cause.
+    /// Sets the trackers of known bugs. If they are not set, no loss is attributed to a known bug.
     void set_trackers(CauseTrackers& trackers) { trackers_ = &trackers; }
 
-    /// Called if the configuration enables eligible leader replicas. Then the records must survive
-    /// as long as one replica that has to be eligible has them.
+    /// Called if the configuration enables eligible leader replicas. A record must then survive as
+    /// long as any replica that must be eligible has the record.
     void enable_elr() { has_elr_ = true; }
-    /// Called if the cluster has ZooKeeper. Its controller does not compare the broker epochs of an
-    /// ISR (KIP-903), and knows nothing of restarts before its own election.
+    /// Called if the cluster uses ZooKeeper. In that mode, the controller does not check the broker
+    /// epochs in an ISR change (KIP-903). It also does not know about broker restarts from before
+    /// its own election.
     void use_zookeeper() { has_zookeeper_ = true; }
 
     // --- Called by the white box.
 
-    /// Requires: the shadows do not show the event yet, and LogDamage has seen it.
+    /// Requires: LogDamage has seen the event, and the ReplicaShadows have not been updated for it.
     void on_event(const Events& event);
-    /// Takes the place of all other calls if nodes are not seen: the last state is in force.
+    /// If the nodes' internal events are not available, on_view() replaces all other calls. The
+    /// last reported state of a partition then counts as its current state.
     using ViewEvents = EventOf<model::PartitionChanged>;
     void on_view(const ViewEvents& event);
     void on_in_force(PartitionShadow& partition, PartitionState state);
-    /// A leader asks the controller for an ISR. The controller elects from it if the same change
-    /// ends a reassignment.
+    /// Called when a leader proposes an ISR to the controller. If that change also ends a
+    /// reassignment, the controller elects the next leader from the proposed ISR.
     void on_isr_proposed(const PartitionShadow& partition, std::int32_t partition_epoch,
                          const Brokers& isr);
-    /// The ISR of the latest leader. It counts as long as no controller says anything.
+    /// Stores the ISR that the latest leader reports. The oracle uses this ISR until a controller
+    /// has reported a state of the partition.
     void on_leader_isr(const PartitionShadow& partition, Brokers isr);
-    /// The latest leader reports that all records below `to` are committed.
+    /// Called when the latest leader reports that all records below `to` are committed.
     void commit(const PartitionShadow& partition, std::int32_t leader, std::int64_t to);
-    /// Called when a replica leads in an epoch later than all before. Returns the committed records
-    /// that it lacks, if any; those that it had to have if only a part may be gone.
+    /// Called when a replica becomes the leader in a higher epoch than any leader before. Returns
+    /// the committed records that the replica is missing, or std::nullopt if it has them all. If
+    /// only a part of the loss is allowed, returns the part that is not allowed.
     std::optional<Loss> on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                       std::int32_t leader_epoch, sim::EventId at);
-    /// Called when a replaced leader acknowledges a record because of a late fetch. Returns true if
-    /// faults have taken it from all members of E meanwhile, which is a loss from now on.
+    /// Called when a replaced leader acknowledges a record because a fetch arrived late. Returns
+    /// true if faults have meanwhile removed the record from all eligible replicas. The record then
+    /// counts as lost.
     bool on_late_commit(const PartitionShadow& partition, std::int64_t offset,
                         std::int32_t leader_epoch);
-    /// A replaced leader has raised its high watermark: consumers can read below it.
+    /// Called when a replaced leader raises its high watermark. Consumers can read the records
+    /// below that high watermark.
     void on_late_high_watermark(const PartitionShadow& partition, std::int64_t to,
                                 std::int32_t leader_epoch);
-    /// The quorum has lost committed metadata, by a fault: elections may be based on an old ISR.
+    /// Called when a fault has made the quorum lose committed metadata. Later elections may be
+    /// based on an outdated ISR.
     void on_metadata_lost(sim::EventId at) { metadata_lost_ = at; }
 
     // --- Results.
 
     const EpochRuns& committed(const PartitionShadow& partition);
     std::int64_t committed_end(const PartitionShadow& partition) const;
-    /// Returns null if no controller said anything.
+    /// Returns the partition's current committed state, or null if no controller has reported a
+    /// state.
     const PartitionState* in_force(const PartitionShadow& partition) const;
-    /// The same by name, "orders-0": of the latest topic of that name. Null if it was deleted.
+    /// Returns the current committed state of a partition, such as "orders-0", in the latest topic
+    /// with that name. Returns null if the topic was deleted.
     const PartitionState* in_force(std::string_view partition) const;
-    /// Returns the logs of that partition. Null if no controller said anything.
+    /// Returns the logs of the partition, or null if no controller has reported a state for it.
     const PartitionShadow* logs_of(std::string_view partition) const;
-    /// Returns the members of ISR and ELR.
+    /// Returns the members of the ISR and the ELR.
     Brokers eligible(const PartitionShadow& partition);
-    /// Returns the replicas that must be in the ELR, whatever the controller says.
+    /// Returns the replicas that must be in the ELR, regardless of what the controller reports.
     Brokers required_elr(const PartitionShadow& partition);
-    /// Returns true if a fault may have taken records from the broker's log, and it has not got all
-    /// committed ones again.
+    /// Returns true if a fault may have removed records from the broker's log, and the broker does
+    /// not have all committed records again yet.
     bool is_tainted(const PartitionShadow& partition, std::int32_t broker);
     std::optional<std::int64_t> first_committed_missing(const PartitionShadow& partition,
                                                         std::int32_t broker);
-    /// Returns true if the broker may lead, in any epoch, although it is tainted.
+    /// Returns true if the broker may become the leader, in any epoch, although it is tainted.
     bool may_lead_tainted(const PartitionShadow& partition, std::int32_t broker);
-    /// Returns true if the next leader may lack committed records.
+    /// Returns true if the next leader is allowed to be missing committed records.
     bool is_loss_legal(const PartitionShadow& partition);
-    /// Returns true if an unclean election ended that epoch: its leader may not have heard of it.
+    /// Returns true if an unclean election ended this leader epoch. The epoch's leader may not know
+    /// about the election yet.
     bool was_uncleanly_replaced(const PartitionShadow& partition, std::int32_t leader_epoch);
-    /// Returns the offset from which on records of "orders-0" may be gone although no leader lacks
-    /// them yet: faults hit all members of ISR and ELR, and no replica has led since.
+    /// Returns the first offset that may be lost in a partition, such as "orders-0", although no
+    /// new leader has revealed the loss yet. There is such an offset if faults have hit all members
+    /// of the ISR and the ELR, and no replica has become the leader since.
     std::optional<std::int64_t> may_be_gone_from(std::string_view partition) const;
-    /// Returns the decision that allows a loss with that cause, if no replica has led since.
+    /// Returns the controller's decision that allows a loss with this cause. Returns std::nullopt
+    /// if there is no such decision, or if a replica has become the leader since.
     std::optional<sim::EventId> may_lose_since(std::string_view partition, Loss::Cause cause) const;
     /// Returns the offset of the first damaged record on the disk of a replica.
     std::optional<std::int64_t> damaged_at(std::string_view partition, std::int32_t broker) const;
-    /// Returns the permitted unclean elections that on_view() got, by partition.
+    /// Returns the permitted unclean elections that on_view() has seen, by partition.
     const auto& unclean_in_view() const { return unclean_in_view_; }
-    /// In order of time.
+    /// Returns all losses, oldest first.
     const std::vector<Loss>& losses() const { return losses_; }
 
 private:
     struct Taint {
         std::int64_t from;
         sim::EventId since;
-        Loss::Cause cause = Loss::Cause::kAllLost;  // The cause of a loss if this replica leads.
-        std::int64_t end_before = 0;                // Its log end before the fault.
+        /// The cause to report if this replica becomes the leader and records are lost.
+        Loss::Cause cause = Loss::Cause::kAllLost;
+        std::int64_t end_before = 0;  // The replica's log end offset before the fault.
     };
     using Taints = std::map<std::int32_t, Taint>;  // By broker.
-    /// An election of a replica that need not have the committed records.
+    /// An election of a replica that is allowed to be missing committed records.
     struct Unclean {
         sim::EventId at;
         Loss::Cause cause = Loss::Cause::kUncleanElection;
-        std::int64_t from = 0;  // The new leader has to have the records below.
+        std::int64_t from = 0;  // The new leader must still have the records below this offset.
     };
     struct Ghost {
         const PartitionShadow* partition = nullptr;
@@ -175,21 +200,27 @@ private:
         EligibleReplicas elr;
         Brokers leader_isr;
         Taints tainted;
-        /// The tainted members of the ISR that Kafka with ZooKeeper does not know to be tainted.
+        /// The tainted ISR members whose loss of records the controller has not noticed. Used only
+        /// with ZooKeeper.
         std::map<std::int32_t, Loss::Cause> overlooked;
-        std::map<std::int32_t, Brokers> proposed;  // ISRs that the leader asked for, by the
-                                                   // partition epoch that they build on.
+        /// The ISRs that the leader has proposed, keyed by the partition epoch that they are based
+        /// on.
+        std::map<std::int32_t, Brokers> proposed;
         std::optional<std::int32_t> latest_leader;
-        std::optional<std::int32_t> last_elected;  // It may not have begun to lead.
+        std::optional<std::int32_t> last_elected;  // This broker may not have started to lead yet.
         std::optional<Unclean> unclean;
         std::int32_t last_unclean_epoch = -1;
-        bool is_led_from_outside = false;  // A broker outside of E was elected, and does not lead
-                                           // yet.
-        std::optional<Taints> all_lost;    // Set while O2 allows a loss by faults.
-        std::vector<Loss> uncommitted_losses;  // Allowed, but of no committed record so far.
-        /// The high watermarks that leaders reached after they were replaced, by their epochs.
+        /// True if a broker that was not eligible has been elected, but has not started to lead
+        /// yet.
+        bool is_led_from_outside = false;
+        std::optional<Taints> all_lost;  // Set while rule O2 allows a loss because of faults.
+        /// Allowed losses that do not include any committed record yet.
+        std::vector<Loss> uncommitted_losses;
+        /// The high watermarks that leaders reached after they were replaced, by leader epoch.
         std::map<std::int32_t, std::int64_t> late_high_watermarks = {};
-        std::int64_t late_end = 0;  // The highest of them, up to the log end of any later leader.
+        /// The maximum of `late_high_watermarks`, limited to the log end offset of each later
+        /// leader.
+        std::int64_t late_end = 0;
     };
     Ghost& ghost_of(const PartitionShadow& partition);
     void add_loss_by_metadata(const PartitionShadow& partition, const PartitionState& state);
@@ -203,7 +234,7 @@ private:
                                 std::int32_t leader_epoch, sim::EventId at);
     const Ghost* latest_ghost(std::string_view partition) const;
     static Brokers eligible_in(const Ghost& ghost);
-    /// Returns also those that should be in the ELR.
+    /// Returns the members of the ISR and the ELR, and the replicas that should be in the ELR.
     Brokers all_eligible_in(const Ghost& ghost) const;
     static bool is_from_outside(const Ghost& ghost, const PartitionState& state);
     bool may_elect_last_leader(const PartitionShadow& partition, const PartitionState& state);

@@ -4,7 +4,8 @@
 #include "checkers/core/witness.h"
 #include "checkers/invariants/replication/loss_oracle.h"
 
-// Which replicas may be elected, and which elections are unclean.
+// This part of the LossOracle decides which replicas may be elected, and which elections are
+// unclean.
 
 namespace assize::checkers {
 
@@ -41,12 +42,14 @@ void LossOracle::on_isr_proposed(const PartitionShadow& partition, std::int32_t 
     ghost_of(partition).proposed[partition_epoch].insert(isr.begin(), isr.end());
 }
 
-/// Returns true if another leader is elected that was in neither ISR nor ELR. The replica that
-/// joins the ISR last, and so ends a reassignment, is elected by the change that lets it join.
+/// Returns true if `state` elects a new leader that was in neither the ISR nor the ELR. There is
+/// one exception. When a replica ends a reassignment by joining the ISR, the same change may elect
+/// that replica.
 /// Source: Kafka, PartitionChangeBuilder.isValidNewLeader, which looks at the target ISR.
 bool LossOracle::is_from_outside(const Ghost& ghost, const PartitionState& state) {
     const PartitionState& before = *ghost.in_force;
-    // A reassignment that is cancelled can leave an ISR of a fenced replica, which leads later.
+    // A cancelled reassignment can leave an ISR that contains only a fenced replica. That replica
+    // becomes the leader later.
     if (!state.leader) return !std::ranges::includes(before.eligible(), state.isr);
     if (state.leader == before.leader) return false;
     if (eligible_in(ghost).contains(*state.leader)) return false;
@@ -55,9 +58,12 @@ bool LossOracle::is_from_outside(const Ghost& ghost, const PartitionState& state
     return proposed == ghost.proposed.end() || !proposed->second.contains(*state.leader);
 }
 
-/// KIP-966: when ISR and ELR are empty, but for a broker that leaves just now, the last known
-/// leader is elected. It has all committed records, but for those that faults took. The controller
-/// may be wrong about both, so an intact replica that must be in the ELR rules this out.
+/// Returns true if `state` is a valid election of the last known leader (KIP-966). The controller
+/// elects that broker when the ISR and the ELR are empty, except for a broker that is just leaving.
+/// The last known leader has all committed records that faults did not remove.
+///
+/// The controller may be wrong about the ELR and about the last leader. The election is therefore
+/// not valid if an untainted replica should be in the ELR.
 bool LossOracle::may_elect_last_leader(const PartitionShadow& partition,
                                        const PartitionState& state) {
     const Ghost& ghost = ghost_of(partition);
@@ -68,13 +74,14 @@ bool LossOracle::may_elect_last_leader(const PartitionShadow& partition,
                                [&](std::int32_t broker) { return is_tainted(partition, broker); });
 }
 
-/// Returns true if an unclean election was allowed, or asked for.
+/// Returns true if the configuration allows an unclean election, or an operator requested it.
 bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) const {
     return state.by_operator || !may_elect_uncleanly_ ||
            may_elect_uncleanly_(ghost.partition->label);
 }
 
-/// Notes what the leader in the next state may lack. Requires: there is a state before it.
+/// Notes which committed records the leader in the next state is allowed to be missing.
+/// Requires: The partition has an earlier committed state.
 void LossOracle::note_election(const PartitionShadow& partition, const PartitionState& state) {
     Ghost& ghost = ghost_of(partition);
     const auto note_unclean = [&](Loss::Cause cause, std::int64_t from) {
@@ -86,7 +93,7 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
     if (known) {
         if (known->deletes_logs && may_lose_since(partition.label, known->cause)) return;
         note_unclean(known->cause, known->from);
-        // The leader of this state may still begin to lead, before its log is deleted.
+        // The leader of this state may still start to lead before its log is deleted.
         if (known->deletes_logs && state.leader) ++ghost.last_unclean_epoch;
         return;
     }
@@ -105,7 +112,8 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     const auto deleted = shadows_.last_deletion_named(topic_of(partition.label));
     if (!ghost.in_force && deleted) {
         for (Loss& loss : losses_) {
-            // A broker may begin to lead after the deletion, which lost metadata can undo.
+            // A broker may start to lead after the topic was deleted. If metadata was lost, the
+            // deletion may have been undone, so the loss from such an election still applies.
             const bool is_of_deleted = !metadata_lost_ || loss.elected_at < *deleted;
             if (loss.is_in(partition.label) && is_of_deleted) loss.ended_at = state.decided_at;
         }
@@ -123,7 +131,7 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
                                ? trackers_->why_tainted_may_join(partition, state.leader_epoch)
                                : std::nullopt;
         if (cause) note_overlooked(partition, joining, *cause);
-        // The broker that was elected last may begin to lead after it has left the ISR.
+        // The broker that was elected last may start to lead after it has already left the ISR.
         const bool may_lead_late = !state.leader && ghost.last_elected != ghost.latest_leader;
         std::erase_if(ghost.overlooked, [&](const auto& each) {
             return !state.isr.contains(each.first) &&
@@ -141,7 +149,8 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     if (trackers_) trackers_->on_in_force(partition);
     Brokers now = all_eligible_in(ghost);
     now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
-    // A damaged record stays on the disk while its replica leaves the ISR and returns.
+    // A replica with a damaged record stays tainted outside the ISR, because the record is still on
+    // its disk when the replica returns.
     std::erase_if(ghost.tainted, [&](const auto& entry) {
         return !now.contains(entry.first) && !ghost.overlooked.contains(entry.first) &&
                !damage_.damaged_at(partition, entry.first);

@@ -3,15 +3,17 @@
 
 #include "checkers/invariants/replication/loss_oracle.h"
 
-// The records that a new leader lacks, and whether it may lack them.
+// This part of the LossOracle finds the records that a new leader is missing, and decides whether
+// their loss is allowed.
 
 namespace assize::checkers {
 
 namespace {
 
-/// Returns the offset of the first batch of a log that begins with a part that compaction emptied.
-/// Such a leader knows no epochs before that batch, and followers may keep uncommitted records
-/// there. Source: docs/kafka/rules.md#compaction.
+/// Returns the offset of the log's first batch if compaction has emptied the start of the log.
+/// Otherwise, returns the log start offset. A leader with such a log knows no epochs before its
+/// first batch, so followers may keep uncommitted records below that batch.
+/// Source: docs/kafka/rules.md#compaction.
 std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
     const bool begins_empty = !log.gaps.empty() && log.gaps.front().begin <= log.log_start;
     return begins_empty ? log.gaps.front().end : log.log_start;
@@ -19,8 +21,9 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 
 }  // namespace
 
-/// Returns the offset at which the new leader's log and that of the leader before it part. Until it
-/// learns of the election, the old leader acknowledges records from there on that nobody keeps.
+/// Returns the offset at which the new leader's log diverges from the old leader's log. The old
+/// leader acknowledges records until it learns of the election. Its records from this offset onward
+/// are lost.
 std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
                                            std::optional<std::int32_t> old_leader,
                                            std::int32_t leader) {
@@ -30,11 +33,12 @@ std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
     if (!old || !old->exists || old == now) return now->end;
     const std::int64_t begin = std::max(end_of_empty_beginning(*old), end_of_empty_beginning(*now));
     const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
-    // Without a common record the logs may also differ among the deleted or compacted ones.
+    // If the logs have no record in common, they may also differ in deleted or compacted records.
     return parting > begin ? parting : 0;
 }
 
-/// The shadow of the leader does not show which records differ, so none is known to be missing.
+/// Records a loss if the new leader's log may have diverged unnoticed. The range of the loss is
+/// empty, because the leader's ReplicaShadow does not show which records differ.
 void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::int32_t leader,
                                         std::int32_t leader_epoch, sim::EventId at) {
     const UndetectedDivergence* difference =
@@ -51,7 +55,7 @@ void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::i
                        .difference = *difference});
 }
 
-/// O3.
+/// Applies rule O3. Records that the new leader is missing no longer count as committed.
 std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                               std::int32_t leader_epoch, sim::EventId at) {
     Ghost& ghost = ghost_of(partition);
@@ -68,13 +72,13 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         ghost.all_lost = Taints{{leader, taint}};
     }
     const std::optional<Unclean> unclean = ghost.unclean;
-    // A broker may begin to lead after a later election has replaced it.
+    // A broker may start to lead after a later election has already replaced it.
     if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
     const auto old_leader = std::exchange(ghost.latest_leader, leader);
     ghost.is_led_from_outside = false;
     ghost.late_end = std::min(ghost.late_end, log_end);
-    // A fault took only deleted records: their offsets will be used again all the same.
+    // Even if a fault removed only deleted records, their offsets will be reused.
     if (!missing && all_lost && all_lost->contains(leader)) {
         const std::int64_t from = std::max(log_end, all_lost->at(leader).from);
         if (from < ghost.committed_end) missing = from;
@@ -90,7 +94,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         if (all_lost) note_uncommitted_loss(partition, std::move(loss), *all_lost);
         return std::nullopt;
     }
-    // Compaction may have removed the first records that differ, which are not missing then.
+    // The first records that differ do not count as missing if compaction has removed them.
     const auto differs =
         log ? log->runs.first_conflict_with(ghost.committed, log_end) : std::nullopt;
     ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
@@ -104,7 +108,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     if (!missing) loss.end = loss.begin;
     loss.cause = unclean->cause;
     loss.because = {unclean->at};
-    // If faults had already taken the records from all members of E, the election changed nothing.
+    // If faults had already removed the records from all eligible replicas, the faults caused the
+    // loss, and the election did not.
     const auto lacks_them = [&](const auto& each) {
         return damage_.kept_end(partition, each.first) <= *missing;
     };
@@ -114,7 +119,7 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     return missing ? std::optional(losses_.back()) : std::nullopt;
 }
 
-/// Notes that the leader of `loss` may lack records that a replaced leader can still commit.
+/// Notes that the leader in `loss` may be missing records that a replaced leader can still commit.
 void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss loss,
                                        const Taints& all_lost) {
     const auto taint = all_lost.find(loss.leader);
@@ -131,8 +136,9 @@ void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss lo
     }
 }
 
-/// A broker that restarts may lead in its epoch again. If it has all committed records it is no new
-/// leader, but it may lack those that it had fetched from the leader before it.
+/// Handles a broker that restarts and leads again in the same epoch. If the broker has all
+/// committed records, it does not count as a new leader. However, it may be missing uncommitted
+/// records that it had fetched from the previous leader.
 void LossOracle::note_restart_of_leader(const PartitionShadow& partition,
                                         const model::BecameLeader& fact, sim::EventId at) {
     const Ghost& ghost = ghost_of(partition);
@@ -179,7 +185,8 @@ void LossOracle::blame_faults(Loss& loss, const Taints& all_lost) {
     std::ranges::sort(loss.because);
 }
 
-/// Splits a loss at the offset from which faults may have taken the new leader's records.
+/// Records a loss, and splits it at the first offset that faults may have removed from the new
+/// leader's log. Only the part from that offset onward is attributed to the faults.
 std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_end,
                                                    const std::optional<Taints>& all_lost) {
     const auto taint = all_lost ? all_lost->find(loss.leader) : Taints::const_iterator();
@@ -202,8 +209,9 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
 
 // --- Leaders with old metadata -------------------------------------------------------------
 
-/// Called for each change after metadata was lost. If that included the topic or an election, the
-/// records of the forgotten leaders are gone, although no new epoch begins.
+/// Called for each partition change after committed metadata was lost. The lost metadata may
+/// include the topic or an election. In that case, the records of the forgotten leaders are lost,
+/// although no new epoch starts.
 void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
                                       const PartitionState& state) {
     const Ghost* lost = latest_ghost(partition.label);
@@ -223,9 +231,10 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
          .because = {*metadata_lost_}});
 }
 
-/// Called for each new leader after metadata was lost. A broker that starts may apply its own old
-/// copy of the metadata, and lead in an epoch that is over, or in a topic that was created again.
-/// A controller that has forgotten an election gives its epoch to another broker.
+/// Called for each new leader after committed metadata was lost. A starting broker may apply its
+/// own old copy of the metadata. The broker may then lead in an epoch that has ended, or in an old
+/// version of a topic that was created again. In addition, a controller that has forgotten an
+/// election gives the same epoch to another broker.
 void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                                           const model::BecameLeader& fact, sim::EventId at) {
     const Ghost* latest = latest_ghost(partition.label);
@@ -247,8 +256,8 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                        .because = {*metadata_lost_}});
 }
 
-/// A broker may begin to lead when the leader of a later, unclean election already does. That loss
-/// also takes the records that it acknowledges.
+/// Handles a broker that starts to lead after the winner of a later unclean election has already
+/// started. The loss from that election also includes the records that this broker acknowledges.
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
                                          const model::BecameLeader& fact) {
     for (Loss& loss : losses_) {
@@ -257,7 +266,7 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
         if (!is_unclean || !loss.is_in(partition.label) ||
             loss.leader_epoch <= fact.leader_epoch.value())
             continue;
-        // A broker that starts may still have the metadata of an epoch that it has led before.
+        // A starting broker may still have old metadata for an epoch in which it has already led.
         if (partition.leaders.contains(fact.leader_epoch.value())) return;
         loss.begin =
             std::min(loss.begin, divergence_offset(partition, fact.broker.value(), loss.leader));

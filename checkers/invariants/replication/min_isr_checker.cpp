@@ -11,7 +11,7 @@ namespace assize::checkers {
 void MinIsrChecker::on_event(const Events& event) {
     const auto* changed = event.as<model::ConfigChanged>();
     if (changed && changed->key == "min.insync.replicas") {
-        // The default that follows a removal is not known.
+        // If the setting was removed, the checker does not know the default and assumes 1.
         const std::int64_t value = std::atoll(changed->value.value_or("1").c_str());
         const std::string topic = changed->resource_type == "topic" ? changed->resource : "";
         std::int64_t& lowest = lowest_.try_emplace(topic, value).first->second;
@@ -25,7 +25,7 @@ void MinIsrChecker::on_event(const Events& event) {
         auto least = std::min<std::int64_t>(topic->min_insync_replicas, std::ssize(fact.replicas));
         const auto dynamic = lowest_.find(lowest_.contains(name) ? name : "");
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
-        // The configuration of the run has only one topic of each name.
+        // The run's configuration describes only the first topic with each name.
         if (shadows_.last_deletion_named(name)) least = std::min<std::int64_t>(least, 1);
         if (fact.min_isr >= least) return;
         violations_.add(Invariant::kMinIsrAsConfigured,

@@ -12,9 +12,11 @@
 
 namespace assize::checkers {
 
-/// Checks that a new leader has the configured min.insync.replicas. Other checks rely on it.
+/// Checks that a new leader uses the configured min.insync.replicas. Other checks rely on the value
+/// that the leader reports.
 ///
-/// A leader may know of a change late, so the lowest value that the key has had counts.
+/// A leader may learn of a change late, so the checker accepts the lowest value that the setting
+/// has ever had.
 /// Source: Kafka's documentation, "Topic-Level Configs" and "Updating Broker Configs".
 class MinIsrChecker {
 public:
@@ -23,7 +25,8 @@ public:
     MinIsrChecker(PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}
 
-    /// Without it nothing is checked. Requires: `setup` outlives this object.
+    /// Sets the run's configuration. The checker does nothing until this function is called.
+    /// Requires: `setup` outlives this object.
     void set_config(const RunConfig& setup) { setup_ = &setup; }
     void on_event(const Events& event);
 
@@ -31,7 +34,8 @@ private:
     PartitionHistory& shadows_;
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
-    std::map<std::string, std::int64_t> lowest_;  // Dynamic values by topic; "" for the brokers.
+    /// The lowest dynamic value for each topic. The key "" holds the value for the brokers.
+    std::map<std::string, std::int64_t> lowest_;
 };
 
 }  // namespace assize::checkers

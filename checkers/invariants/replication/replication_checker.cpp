@@ -68,7 +68,8 @@ void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::Par
     }
 }
 
-/// Checks that replicas stay in the ELR. The loss oracle notices one that never enters the ELR.
+/// Checks that no replica leaves the ELR while it must be eligible. The loss oracle covers the case
+/// of a replica that never enters the ELR.
 void ReplicationChecker::check_elr(const PartitionShadow& partition,
                                    const LossOracle::PartitionState& before) {
     const LossOracle::PartitionState& now = *losses_.in_force(partition);
@@ -120,9 +121,10 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
         replica_ref.ghost.latest_leader = replica_ref.broker;
     } else if (replica.role == Role::kNone &&
                (is_overlooked || losses_.is_loss_legal(replica_ref.partition))) {
-        // A broker that restarts leads in its old epoch again, if the controllers lost their log or
-        // overlooked the restart. One that has not applied the later metadata yet is not the
-        // leader, unless it stays so.
+        // A restarted broker leads in its old epoch again if the controllers lost their log or did
+        // not notice the restart. The broker may also just not have applied newer metadata yet. In
+        // that case, it counts as the leader only if the newer metadata also names it as the
+        // leader.
         const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
         const bool is_replaced = in_force && in_force->leader_epoch > epoch &&
                                  !(is_overlooked && in_force->leader == replica_ref.broker);
@@ -141,8 +143,9 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
                       .fetches_from = replica.fetches_from,
                       .fetches_since = replica.fetches_since};
     set_isr(replica_ref, replica, numbers_of(fact.isr));
-    // With ZooKeeper a reassignment ends by telling the leader the new replicas, and only then
-    // shrinks the ISR. Source: Kafka 3.9, KafkaController.onPartitionReassignment.
+    // With ZooKeeper, the controller ends a reassignment in two steps. It first sends the new
+    // replica list to the leader, and then shrinks the ISR.
+    // Source: Kafka 3.9, KafkaController.onPartitionReassignment.
     for (const std::int32_t broker : replica_ref.ghost.ever_leaving) {
         if (replica.isr.contains(broker) &&
             std::ranges::count(fact.replicas, BrokerId(broker)) == 0)
@@ -171,7 +174,7 @@ void ReplicationChecker::check_new_leader(const ReplicaRef& replica_ref, std::in
             {shadow.lost_at});
 }
 
-/// Stores the ISR. Also passes that of the latest leader to the loss oracle.
+/// Stores the ISR. If the replica is the latest leader, also passes the ISR to the loss oracle.
 void ReplicationChecker::set_isr(const ReplicaRef& replica_ref, Replica& replica, Brokers isr) {
     replica.maximal = isr;
     replica.isr = std::move(isr);
@@ -265,8 +268,9 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
     losses_.commit(replica_ref.partition, replica_ref.broker, fact.to);
 }
 
-/// Checks that all replicas that the leader waits for, and the ISR of the controller, have
-/// the leader's records in [from, to), unless a reassignment has deleted them since.
+/// Checks that the followers have the leader's records in [from, to). The check covers the leader's
+/// maximal ISR and the controller's ISR. A follower is exempt if a reassignment has deleted its
+/// records in the meantime.
 void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Replica& leader,
                                        std::int64_t from, std::int64_t to, const Brokers& except) {
     const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
@@ -297,7 +301,7 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
     }
 }
 
-/// Returns the replicas from which a fault may have taken records after the event.
+/// Returns the replicas that may have lost records because of a fault after `event`.
 ReplicationChecker::Brokers ReplicationChecker::struck_since(const ReplicaRef& replica_ref,
                                                              std::uint64_t event) const {
     Brokers struck;
@@ -307,8 +311,8 @@ ReplicationChecker::Brokers ReplicationChecker::struck_since(const ReplicaRef& r
     return struck;
 }
 
-/// A leader that is cut off from the controller counts records that a follower has lost since in a
-/// fault.
+/// Returns true if a fault may have removed the follower's records after its last fetch. A leader
+/// that cannot reach the controller still believes that the follower has these records.
 bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
                                                 const Replica& leader,
                                                 std::int32_t follower) const {
@@ -319,9 +323,12 @@ bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
     return damage_.struck_at(replica_ref.partition, follower) > sent_after;
 }
 
-/// Returns true if the broker has another replica than the one in the leader's ISR: a later epoch
-/// has it outside of the ISR, and its log is newer than the leadership. A reassignment that removes
-/// a broker and adds it again does that. The new replica cannot be elected before it has caught up.
+/// Returns true if the follower's replica is not the replica that is in the leader's ISR. This
+/// happens if a reassignment removes a broker and adds it again. The new replica cannot be elected
+/// until it has caught up.
+///
+/// A replica counts as new if it is outside the ISR in a later epoch, and its log was created or
+/// loaded after the leader took over.
 bool ReplicationChecker::has_new_replica(const ReplicaRef& replica_ref, const Replica& leader,
                                          std::int32_t follower) const {
     const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
@@ -353,7 +360,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     if (replica.role != Role::kLeader) return;
     const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
     if (replica.epoch == ghost.latest_epoch) {
-        // A retry of committed records is acknowledged, whatever faults have taken since.
+        // A retry of committed records is acknowledged, even if faults have removed the records
+        // since.
         const bool was_committed = end <= losses_.committed_end(replica_ref.partition);
         check_covered(replica_ref, replica, begin, end,
                       was_committed ? struck_since(replica_ref, replica.since) : Brokers());
@@ -361,7 +369,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         return;
     }
     if (losses_.was_uncleanly_replaced(replica_ref.partition, replica.epoch)) return;
-    // A retry of records that were committed before is answered at once, whoever leads now.
+    // A retry of committed records is acknowledged at once, even if another broker leads now.
     const auto uncommitted =
         runs.first_missing_in(losses_.committed(replica_ref.partition), begin, end);
     if (!uncommitted) return;
@@ -371,7 +379,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         losses_.is_tainted(replica_ref.partition, ghost.latest_leader)) {
         return;
     }
-    // A fault may have taken them since, even if that leader is no longer eligible.
+    // A fault may have removed the records from the latest leader after its election. This applies
+    // even if that leader is no longer eligible.
     const sim::EventId elected = ghost.leaders.at(ghost.latest_epoch).said_at;
     if (damage_.struck_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing =
@@ -394,7 +403,7 @@ void ReplicationChecker::on(const ProduceFailed& fact, ReplicaRef replica_ref) {
 
 // --- In-sync replicas ----------------------------------------------------------------------
 
-/// Returns true if the fetch has the broker epoch of a registration after the event.
+/// Returns true if the fetch carries the broker epoch of a registration that came after `event`.
 bool ReplicationChecker::is_sent_after(const FollowerStateUpdated& fact,
                                        std::uint64_t event) const {
     const auto registered = registered_as_.find(fact.follower.value());
@@ -413,9 +422,9 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica
     const ReplicaRef there{replica_ref.partition, replica_ref.ghost, follower};
     const Replica& replica = replica_of(there);
     if (!shadow || !shadow->exists || shadow->cut_by_length) return;
-    // A fetch of an earlier incarnation or epoch may arrive late.
+    // A fetch from an earlier process or an earlier epoch may arrive late.
     if (replica.role != Role::kFollower || replica.epoch != fact.leader_epoch.value()) return;
-    // The leader may still count records that the follower has lost in a fault.
+    // The leader may still believe that the follower has records that it lost in a fault.
     const std::uint64_t struck = damage_.struck_at(replica_ref.partition, follower);
     if (struck > 0 && !is_sent_after(fact, struck)) return;
     if (shadow->end < fact.end_offset.value()) {
@@ -460,12 +469,14 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
         if (leader.isr.contains(broker)) continue;
         const ReplicaShadow* shadow = replica_ref.partition.find(broker);
         if (!shadow || !shadow->exists) continue;
-        // The controller is responsible for faults after the proposal.
+        // If a fault occurred after the proposal, the controller must handle it, and the leader is
+        // not to blame.
         if (damage_.struck_at(replica_ref.partition, broker) > leader.proposed_at) continue;
-        // The same holds if a slow link delivers the fetch after the fault.
+        // The leader is also not to blame if a slow link delivered an old fetch after the fault.
         if (was_struck_since_fetch(replica_ref, leader, broker)) continue;
         if (has_new_replica(replica_ref, leader, broker)) continue;
-        // An earlier fault may have left a damaged record, which a later restart has cut off.
+        // An earlier fault may have damaged a record, and a later restart may have truncated the
+        // log at that record.
         if (shadow->lost_at.value() > leader.proposed_at &&
             losses_.is_tainted(replica_ref.partition, broker))
             continue;
@@ -488,7 +499,8 @@ void ReplicationChecker::on(const MinIsrChanged& fact, ReplicaRef replica_ref) {
     if (replica.epoch == fact.leader_epoch.value()) replica.min_isr = fact.to;
 }
 
-/// Checks that the high watermark of a follower is at most the highest one of any leader.
+/// Checks that a follower serves only records below its own high watermark, and below the highest
+/// high watermark of any leader.
 void ReplicationChecker::on(const FollowerReadServed& fact, ReplicaRef replica_ref) {
     const std::int64_t end = fact.end.value();
     if (end > fact.high_watermark.value()) {
@@ -519,8 +531,8 @@ void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Repl
 
 // --- Losses --------------------------------------------------------------------------------
 
-/// Checks that the records that a replica drops are not committed, or the replica is not in
-/// sync and others have them.
+/// Checks the records that a replica removes from its log. The replica may remove committed records
+/// only if it is not in sync and another replica has them.
 void ReplicationChecker::check_dropped(const ReplicaRef& replica_ref, std::int64_t from,
                                        std::int64_t to) {
     const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];

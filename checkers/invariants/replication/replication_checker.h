@@ -37,7 +37,7 @@ public:
           losses_(losses),
           violations_(violations) {}
 
-    /// Requires: called before the LogChecker handles this event.
+    /// Requires: The LogChecker has not handled this event yet.
     void on_event(const Events& event);
 
     /// Called when the committed metadata of a partition has changed.
@@ -46,24 +46,25 @@ public:
 private:
     using Brokers = std::set<std::int32_t>;
     enum class Role : std::uint8_t { kNone, kLeader, kFollower };
-    /// The last fetch of a follower that its leader counted.
+    /// The last fetch from a follower that the leader took into account.
     struct CountedFetch {
         sim::EventId event{0};
         bool is_of_earlier_life = false;
     };
     struct Replica {
         Role role = Role::kNone;
-        std::uint64_t since = 0;  // Event id.
+        std::uint64_t since = 0;  // An event id.
         std::int32_t epoch = -1;
-        // As a leader.
+        // These fields are used while the replica is the leader.
         Brokers isr = {};
         Brokers maximal = {};
-        Brokers unassigned = {};  // Members of its first ISR that are no replicas any more.
+        /// The members of the leader's initial ISR that are no longer assigned to the partition.
+        Brokers unassigned = {};
         std::int32_t min_isr = 0;
         std::int64_t high_watermark = 0;
         std::uint64_t proposed_at = 0;
         std::map<std::int32_t, CountedFetch> fetches = {};  // By follower.
-        // As a follower.
+        // These fields are used while the replica is a follower.
         std::optional<std::int32_t> fetches_from;
         std::uint64_t fetches_since = 0;
     };
@@ -74,10 +75,11 @@ private:
     struct Ghost {
         std::map<std::int32_t, Replica> replicas;
         std::map<std::int32_t, Known> leaders;  // By epoch.
-        std::int32_t latest_epoch = -1;         // Of any leader.
+        std::int32_t latest_epoch = -1;         // The highest epoch of any leader.
         std::int32_t latest_leader = -1;
-        std::int64_t high_watermark_max = -1;  // Of any leader; -1: none yet.
-        Brokers ever_leaving;                  // The union of all PartitionState::leaving.
+        /// The highest high watermark of any leader, or -1 if there has been no leader.
+        std::int64_t high_watermark_max = -1;
+        Brokers ever_leaving;  // The union of all PartitionState::leaving.
     };
     struct ReplicaRef {
         PartitionShadow& partition;
@@ -104,7 +106,8 @@ private:
     void on(const model::LogRestarted& fact, ReplicaRef replica_ref);
 
     Ghost& ghost_of(const PartitionShadow& partition);
-    /// Returns the role of the broker since the last start of its process.
+    /// Returns the state of the broker's replica. The state is reset when the broker's process
+    /// dies.
     Replica& replica_of(const ReplicaRef& replica_ref);
     void set_isr(const ReplicaRef& replica_ref, Replica& replica, Brokers isr);
 
@@ -136,9 +139,10 @@ private:
     const LogDamage& damage_;
     LossOracle& losses_;
     Violations& violations_;
-    std::vector<Ghost> ghosts_;                            // By the partition's number.
-    std::map<std::int32_t, std::uint64_t> registered_at_;  // By broker: the latest event.
-    std::map<std::int32_t, std::int64_t> registered_as_;   // By broker: its broker epoch.
+    std::vector<Ghost> ghosts_;  // By the partition's number.
+    /// The event of each broker's latest registration.
+    std::map<std::int32_t, std::uint64_t> registered_at_;
+    std::map<std::int32_t, std::int64_t> registered_as_;  // The latest broker epoch of each broker.
 };
 
 }  // namespace assize::checkers

@@ -22,10 +22,10 @@ std::int64_t whole_milliseconds(sim::Duration duration) {
     return duration / sim::Duration::milliseconds(1);
 }
 
-/// A group coordinator repeats a removal that it could not write after this time.
+/// If a group coordinator cannot write the removal of a member, it retries after this time.
 constexpr sim::Duration kRemovalBackoff = sim::Duration::milliseconds(500);
 
-/// Returns the state of a group or a transactional id, which is created at its first use.
+/// Returns the state of a group or a transactional id. Creates the state if it does not exist.
 template <class States>
 auto& state_in(States& states, std::string_view name, const OffsetsTopic& topic) {
     const auto found = states.find(name);
@@ -63,7 +63,8 @@ void TimeoutChecker::on_world(const HostFacts& event) {
     } else if (event.as<sim::ProcessResumed>() && event.emitter) {
         process_of(event).resumed_at = event.at;
     } else if (const auto* fault = event.as<sim::DiskFaultStruck>()) {
-        // The trace does not say when a slow operation ends, nor which others wait for it.
+        // The checker skips a node after a disk fault. The trace does not say when a slow operation
+        // ends, or which other operations wait for it.
         for (Process& each : processes_) each.duties.has_disk_fault |= each.host == fault->host;
     } else if (const auto* jumped = event.as<sim::WallClockJumped>()) {
         clocks_[jumped->host].set_back +=
@@ -111,7 +112,8 @@ void TimeoutChecker::on_message(const EventOf<MessageReceived>& event) {
     on_request(message.api, message.peer, node.duties, {event.at, event.id});
 }
 
-/// Facts of messages name no sender but its host, so a request renews all sessions of that host.
+/// Renews the sessions that a request keeps alive. A message event identifies the sender only by
+/// its host, so a request renews all sessions of that host.
 void TimeoutChecker::on_request(std::string_view api, sim::HostId peer, Duties& duties, Start now) {
     if (api == "BrokerHeartbeat") {
         for (auto& [broker, last] : duties.unfenced) {
@@ -241,8 +243,7 @@ void TimeoutChecker::check_followers(Process& node) {
 void TimeoutChecker::on_controller(const ClusterFacts& event, Duties& duties) {
     const Start now{event.at, event.id};
     if (const auto* activated = event.as<ControllerActivated>()) {
-        // A controller that has been replaced does not know the brokers that its successor
-        // unfenced.
+        // A replaced controller does not know which brokers its successor has unfenced.
         if (activated->epoch < controller_epoch_) return;
         controller_epoch_ = activated->epoch;
         duties.is_controller = true;
@@ -276,7 +277,7 @@ void TimeoutChecker::check_brokers(Process& node) {
                     .timeout = timeout,
                     .check_interval = timeout / 8,
                     .blocked_until = node.duties.fenced_at};
-        // A heartbeat that has waited renews the session when it is handled.
+        // A delayed heartbeat renews the session at the time when the controller handles it.
         timer.start.at = node.duties.after_delays(
             timer.start.at, {DelayPoint::kRequestQueue, DelayPoint::kControllerEvent});
         if (!is_overdue(node, timer)) return false;
@@ -318,7 +319,8 @@ void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
     if (const auto* changed = event.as<GroupStateChanged>()) {
         Group& group = state_in(duties.groups, changed->group, offsets_topic_);
         if (changed->to == "Dead") group.members.clear();
-        // The end of a classic rebalance renews all sessions, and so does a change of the protocol.
+        // All sessions are renewed when a classic rebalance ends, or when the group changes its
+        // protocol.
         if (group.is_classic) {
             for (auto& [id, last] : group.members) last = now;
         }
@@ -343,7 +345,7 @@ void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
 void TimeoutChecker::check_members(Process& node) {
     for (auto& entry : node.duties.groups) {
         Group& group = entry.second;
-        // In a classic rebalance members wait for responses, and send no heartbeats.
+        // During a classic rebalance, members wait for responses and send no heartbeats.
         if (group.is_classic ? !group.is_stable : has_session_of_group_) continue;
         std::erase_if(group.members, [&](const auto& member) {
             const auto known = members_.find(member.first);
@@ -370,8 +372,9 @@ void TimeoutChecker::check_members(Process& node) {
 
 // --- Open transactions ---------------------------------------------------------------------
 
-/// A change takes effect in the coordinator only if its write succeeds. A transaction that another
-/// coordinator began is left out, because its begin was measured with another clock.
+/// Tracks the open transactions of a coordinator. A state change takes effect in the coordinator
+/// only if its write succeeds. The checker ignores a transaction that another coordinator started,
+/// because its start time comes from a different clock.
 void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& duties) {
     if (const auto* changed = event.as<TransactionStateChanged>()) {
         Transaction& transaction =

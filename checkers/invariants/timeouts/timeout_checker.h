@@ -22,9 +22,12 @@ namespace assize::checkers {
 
 /// Checks that a node acts when one of its timeouts has expired.
 ///
-/// The node has to decide, or to try. The result may need a quorum or a network, which a fault can
-/// take away. A node is checked when it receives a message, which shows that it runs.
-/// A delay inside the node extends only the timeouts whose check or renewal passes its point.
+/// The node only has to decide or try to act. It does not have to succeed, because success may need
+/// a quorum or a network that a fault has disabled. The checker examines a node when the node
+/// receives a message, because the message shows that the node is running.
+///
+/// An injected delay inside a node extends a timeout only if the code that checks or renews the
+/// timeout passes through the delay point.
 /// Source: docs/kafka/invariants.md#timeouts.
 class TimeoutChecker {
 public:
@@ -43,10 +46,11 @@ public:
                 model::OffsetPending, model::CoordinatorUnloaded, model::ConsumerRebalanceEnded,
                 model::PartitionChanged, model::ConfigChanged>;
 
-    /// The time that a node may need beyond a timeout and the interval of its checks.
+    /// The extra time that a node may take, in addition to the timeout and the interval at which
+    /// the node checks the timeout.
     static constexpr sim::Duration kTolerance = sim::Duration::milliseconds(250);
 
-    /// Requires: the arguments outlive this object.
+    /// Requires: The arguments outlive this object.
     TimeoutChecker(const sim::Trace& trace, PartitionHistory& shadows,
                    const ProcessHistory& history, const ControllerChecker& controllers,
                    Violations& violations)
@@ -56,7 +60,9 @@ public:
           controllers_(controllers),
           violations_(violations) {}
 
-    /// Sets the timeouts; without them nothing is checked. Requires: `setup` outlives this object.
+    /// Sets the configuration that contains the timeouts. The checker does nothing until this
+    /// function is called.
+    /// Requires: `setup` outlives this object.
     void set_config(const RunConfig& setup) { setup_ = &setup; }
 
     void on_world(const HostFacts& event);
@@ -66,7 +72,7 @@ public:
     void on_coordinator(const CoordinatorFacts& event);
 
 private:
-    /// The event from which a timeout runs.
+    /// The event that started a timeout.
     struct Start {
         sim::Instant at = sim::Instant::origin();
         sim::EventId event{0};
@@ -74,38 +80,44 @@ private:
     struct Follower {
         bool is_in_isr = false;
         std::optional<Start> behind = std::nullopt;
-        std::int64_t needs = 0;  // The leader's log end when it fell behind.
+        std::int64_t needs = 0;  // The leader's log end offset when the follower fell behind.
     };
     struct Leadership {
         const PartitionShadow* partition;
         std::int64_t log_end;
         std::map<std::int32_t, Follower> followers = {};
-        std::optional<sim::Instant> isr_since = std::nullopt;  // None while a change is pending.
+        /// The time of the last ISR change. Empty while a change is pending.
+        std::optional<sim::Instant> isr_since = std::nullopt;
     };
     struct Group {
         std::string partition;
         bool is_classic = true;
         bool is_stable = false;
-        std::map<std::string, Start, std::less<>> members = {};  // With their last requests.
+        /// The last request of each member, by member id.
+        std::map<std::string, Start, std::less<>> members = {};
     };
     struct Transaction {
         std::string partition;
         sim::Duration timeout = sim::Duration::zero();
-        std::optional<Start> began = std::nullopt;           // Set once that is committed.
-        std::optional<std::int64_t> pending = std::nullopt;  // The offset of a change in flight.
+        /// Set once the record that opens the transaction is committed.
+        std::optional<Start> began = std::nullopt;
+        /// The offset of a state change that is not committed yet.
+        std::optional<std::int64_t> pending = std::nullopt;
         sim::Instant written_at = sim::Instant::origin();
     };
-    /// The delayed work at one point of a node.
+    /// The work that is waiting at one delay point of a node.
     struct Delayed {
         std::int64_t waiting = 0;
-        sim::Instant until = sim::Instant::origin();  // The end of the last wait, at the latest.
+        /// The latest time at which the last wait ends.
+        sim::Instant until = sim::Instant::origin();
     };
-    /// The state of a node that ends with its process.
+    /// The part of a node's state that is lost when its process ends.
     struct Duties {
         std::map<std::size_t, Leadership> leaderships;  // By the partition's number.
-        std::set<std::size_t> may_lag;  // No other leadership has a follower that is behind.
+        /// The partitions in `leaderships` that may have a lagging follower.
+        std::set<std::size_t> may_lag;
         bool is_controller = false;
-        std::map<std::int32_t, Start> unfenced;  // With their last heartbeats.
+        std::map<std::int32_t, Start> unfenced;  // The last heartbeat of each unfenced broker.
         sim::Instant fenced_at = sim::Instant::origin();
         std::map<std::string, Group, std::less<>> groups;
         std::map<std::string, Transaction, std::less<>> transactions;
@@ -113,7 +125,8 @@ private:
         bool has_disk_fault = false;
         std::map<model::DelayPoint, Delayed> delayed;
 
-        /// Returns the later one of `time` and the end of the waits at these points.
+        /// Returns `time`, or the end of the last wait at any of these delay points if that is
+        /// later.
         sim::Instant after_delays(sim::Instant time,
                                   std::initializer_list<model::DelayPoint> points) const;
     };
@@ -124,7 +137,7 @@ private:
         sim::Instant next_check = sim::Instant::origin();
         Duties duties = {};
     };
-    /// The worst errors of the wall clock of a host so far.
+    /// The worst errors that a host's wall clock has had so far.
     struct Clock {
         sim::Duration set_back = sim::Duration::zero();
         std::int64_t drift_ppb = 0;
@@ -133,7 +146,8 @@ private:
         std::optional<sim::HostId> host;
         sim::Duration session_timeout;
     };
-    /// A timeout, and the conditions under which the node notices its expiry.
+    /// A timeout, and the conditions that determine how soon the node can notice that it has
+    /// expired.
     struct Timer {
         Start start;
         sim::Duration timeout;
@@ -143,7 +157,8 @@ private:
     };
 
     Process& process_of(const sim::Event& event);
-    /// Returns null if the emitter of the event is not checked.
+    /// Returns the state of the node that emitted the event, or null if that process is not
+    /// checked.
     Duties* duties_of(const sim::Event& event);
     bool is_overdue(const Process& node, const Timer& timer) const;
     void violate(Invariant invariant, std::string about, std::string_view action,
@@ -165,11 +180,13 @@ private:
     const ControllerChecker& controllers_;
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
-    sim::Instant now_ = sim::Instant::origin();           // Of the last message.
-    std::vector<Process> processes_;                      // By id.
-    std::map<sim::HostId, Clock, std::less<>> clocks_;    // By host.
-    std::map<std::string, Member, std::less<>> members_;  // By the id that a consumer has learnt.
-    bool has_session_of_group_ = false;  // A group has overridden consumer.session.timeout.ms.
+    sim::Instant now_ = sim::Instant::origin();         // The time of the last message.
+    std::vector<Process> processes_;                    // By id.
+    std::map<sim::HostId, Clock, std::less<>> clocks_;  // By host.
+    /// Keyed by the member id that the consumer has received.
+    std::map<std::string, Member, std::less<>> members_;
+    /// True if any group has overridden consumer.session.timeout.ms.
+    bool has_session_of_group_ = false;
     std::int32_t controller_epoch_ = -1;
     OffsetsTopic offsets_topic_;
     OffsetsTopic transactions_topic_{"__transaction_state"};

@@ -15,8 +15,9 @@ bool writes_in_transaction(const BatchAppended& fact) {
     return fact.transactional && !fact.control && fact.producer_id;
 }
 
-/// A leader that does not know yet that it was replaced may append records whose transaction was
-/// verified before, and has ended since. They cannot be committed: it will truncate them.
+/// Returns true if the batch comes from a leader that has been replaced. Such a leader may append
+/// records for a transaction that it verified earlier, but that has ended since. These records
+/// cannot be committed, and the broker will truncate them.
 bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& partition) {
     const auto has_later = [&](const auto& by_epoch) {
         return by_epoch.upper_bound(fact.leader_epoch) != by_epoch.end();
@@ -68,7 +69,8 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
         open->last_epoch = epoch;
         return;
     }
-    // Whether the log goes on with it or begins a new one, it has a transaction from here on.
+    // The log may continue the old transaction or start a new transaction. In both cases, a
+    // transaction is open from this batch onward.
     const bool may_continue = open != nullptr;
     if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
     forget_committed(transactions, replica_ref);
@@ -133,19 +135,21 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
         {is_begun ? unstable->began : sim::EventId(0)});
 }
 
-/// A transaction that is open now and began below the position was also open when it was listed.
+/// The check uses the current state of the log. If a transaction is open now and started below the
+/// position, it was also open when the broker looked up the position.
 void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& event) {
     const auto& fact = *event.as<ConsumerPositionSet>();
     if (!setup_ || !event.emitter || fact.reason != PositionReason::kReset) return;
     const ConsumerSetup* consumer = setup_->consumer(trace_->name(event.emitter->process));
     const auto partitions = shadows_.with_label(fact.partition);
-    // The offset may be one of an earlier topic with that name.
+    // If several topics have had this name, the offset may belong to an earlier topic.
     if (!consumer || !consumer->reads_committed || partitions.size() != 1) return;
     const PartitionShadow& partition = *partitions.front();
     if (partition.leaders.empty()) return;
     const std::int32_t leader = partition.leaders.rbegin()->second;
     const auto log = logs_.find({partition.number, leader});
-    // Any replica may have answered, and its log start may be inside a transaction.
+    // The response may have come from any replica, and that replica's log start offset may be
+    // inside a transaction.
     const auto has_deleted = [&](const auto& replica) {
         return replica.second.log_start >= fact.position_after.value();
     };
@@ -165,20 +169,20 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
 
 // --- Truncation.
 
-/// Compaction may remove the records of a transaction. If a truncation then removes its marker, it
-/// is not necessarily open again.
+/// Compaction may remove the records of a transaction. If a truncation later removes the marker,
+/// the transaction does not necessarily become open again.
 void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replica_ref) {
     const auto log = logs_.find(replica_ref.key);
     if (log != logs_.end()) forget_committed(log->second, replica_ref);
 }
 
-/// Called when a log was truncated or loaded. It then rebuilds its state from the remaining files,
-/// which may lack transactions that began below the log start offset.
+/// Called when a log was truncated or loaded. The log then rebuilds its state from the remaining
+/// files. These files may be missing transactions that started below the log start offset.
 void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_t end) {
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
-    // A damaged batch may name another producer, or hide the batches behind it.
+    // A damaged batch may have a wrong producer id, or may hide the batches that follow it.
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     std::erase_if(log->second, [&](const InLog& each) {
@@ -189,14 +193,14 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
         each.may_be_gone = each.first < log_start;
         if (each.marker >= end) each.marker = kNoMarker;
         if (each.is_open()) each.is_stable = false;
-        each.last_epoch = kNoEpoch;  // Its last records may be lost.
+        each.last_epoch = kNoEpoch;  // The transaction's last records may be lost.
     }
 }
 
 void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaLocation& replica_ref) {
     const auto log = logs_.find(replica_ref.key);
     if (log != logs_.end()) before_cut_[replica_ref.key] = log->second;
-    // A truncation into a batch removes all of it.
+    // A truncation in the middle of a batch removes the whole batch.
     cut(replica_ref,
         replica_ref.replica ? replica_ref.replica->end_of_records_below(fact.to) : fact.to);
 }

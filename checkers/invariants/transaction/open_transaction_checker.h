@@ -18,7 +18,7 @@ namespace assize::checkers {
 
 /// Checks the transactions in each log, from their first record to their marker.
 ///
-/// Transactions are kept until their markers are committed.
+/// The checker keeps each transaction until its marker is committed.
 class OpenTransactionChecker {
 public:
     using Events =
@@ -26,7 +26,7 @@ public:
                 model::LogCleaned, model::LogTruncated, model::LogTruncationFlushed,
                 model::LogLoaded, model::LogCreated, model::LogRestarted>;
 
-    /// Requires: the arguments outlive this object.
+    /// Requires: The arguments outlive this object.
     OpenTransactionChecker(PartitionHistory& shadows, const LogDamage& damage,
                            const TransactionChecker& coordinators,
 
@@ -36,36 +36,43 @@ public:
           coordinators_(coordinators),
           violations_(violations) {}
 
-    /// Without it no position is checked. Requires: both outlive this object.
+    /// Sets the run's configuration. Consumer positions are not checked until this function is
+    /// called.
+    /// Requires: The arguments outlive this object.
     void set_config(const RunConfig& setup, const sim::Trace& trace) {
         setup_ = &setup;
         trace_ = &trace;
     }
 
     void on_event(const Events& event);
-    /// Checks that auto.offset.reset puts a consumer with read_committed into no open transaction.
+    /// Checks that auto.offset.reset does not move a read_committed consumer to a position inside
+    /// an open transaction.
     void on_position(const EventOf<model::ConsumerPositionSet>& event);
 
     /// A transaction in the log of a replica.
     struct InLog {
         std::int64_t producer_id;
         std::int64_t first;
-        std::int64_t last_epoch;  // Of its records; kNoEpoch if unknown.
-        std::int64_t marker;      // Its offset; kNoMarker if the transaction is open.
+        /// The producer epoch of the last record, or kNoEpoch if it is unknown.
+        std::int64_t last_epoch;
+        std::int64_t marker;  // The marker's offset, or kNoMarker if the transaction is open.
         sim::EventId began;
-        bool is_stable = false;  // Stays true if the high watermark of a follower goes back.
-        /// Its begin is deleted, and the log has rebuilt its state since: it may not know it.
+        /// True once the marker has been below the high watermark, even if a follower's high
+        /// watermark decreases later.
+        bool is_stable = false;
+        /// True if the log may have forgotten this transaction, because the log rebuilt its state
+        /// after the transaction's first record was deleted.
         bool may_be_gone = false;
 
         bool is_open() const { return marker == kNoMarker; }
     };
-    /// Returns the transactions of a log that are still kept.
+    /// Returns the transactions that the checker still keeps for a log.
     std::span<const InLog> in(const ReplicaKey& replica) const;
     /// Returns true if any log has had transactions since it was created.
     bool has_any() const { return !logs_.empty() || !before_cut_.empty(); }
 
 private:
-    using Transactions = std::vector<InLog>;  // By their first offsets.
+    using Transactions = std::vector<InLog>;  // Sorted by first offset.
     static constexpr std::int64_t kNoMarker = -1;
     static constexpr std::int64_t kNoEpoch = -1;
 
@@ -89,8 +96,9 @@ private:
     Violations& violations_;
     const RunConfig* setup_ = nullptr;
     const sim::Trace* trace_ = nullptr;
-    std::map<ReplicaKey, Transactions> logs_;  // Only logs with transactions.
-    /// The transactions before a truncation that is not durable yet. A power failure may undo it.
+    std::map<ReplicaKey, Transactions> logs_;  // Contains only logs with transactions.
+    /// Each log's transactions from before a truncation that is not durable yet. A power failure
+    /// may undo the truncation.
     std::map<ReplicaKey, Transactions> before_cut_;
 };
 

@@ -18,7 +18,7 @@ namespace {
 
 using StateStep = std::pair<std::string_view, std::string_view>;
 
-/// The state changes of a transactional id. PrepareEpochFence is never written.
+/// The allowed state changes of a transactional id. The state PrepareEpochFence is never written.
 /// Source: docs/kafka/rules.md#transactions.
 constexpr auto kTransactionSteps = std::to_array<StateStep>({
     {"Empty", "Empty"},
@@ -42,7 +42,7 @@ constexpr auto kTransactionSteps = std::to_array<StateStep>({
 
 constexpr std::size_t kStepsKept = 8;
 
-/// Returns the written state from which a coordinator takes a step.
+/// Returns the state that is in the log while a coordinator is in the state `from`.
 std::string_view state_before(std::string_view from) {
     return from == "PrepareEpochFence" ? "Ongoing" : from;
 }
@@ -97,7 +97,8 @@ void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& ev
     end = std::max(end, fact.to);
 }
 
-/// A broker leads or follows a partition only after its metadata has it.
+/// Notes that a broker knows a partition of a topic that was created again. A broker leads or
+/// follows a partition only after the partition is in its metadata.
 void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
                                             const sim::Event& event) {
     const bool leads = fact.reason == HighWatermarkReason::kLeader;
@@ -115,9 +116,11 @@ void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
     if (leads) state.committed_end = std::max(state.committed_end, fact.to);
 }
 
-/// Returns the high watermark that the marker of a decision must be below, or 0 if that is unknown.
-/// A coordinator skips a partition that is not in its metadata, and names the others without their
-/// topic id. So after a deletion it must have had the new partition before the decision.
+/// Returns the high watermark that the marker for a decision must be below, or 0 if it is unknown.
+///
+/// A coordinator skips partitions that are not in its metadata, and sends markers without a topic
+/// id. If the topic was created again, a marker is therefore required only if the coordinator knew
+/// the new partition before the decision.
 std::int64_t TransactionChecker::end_for_marker(const std::string& partition, const Step& decision,
                                                 const sim::Event& completion) const {
     const auto topic = deleted_topics_.find(topic_of(partition));
@@ -180,8 +183,8 @@ void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Even
         known.id = fact.transactional_id;
         known.log = topic_.partition_of(known.id);
     }
-    // A broker that is elected again writes in the new epoch before it has reloaded its
-    // coordinator.
+    // A broker that is elected again writes in the new epoch before it has reloaded its coordinator
+    // state.
     const std::int32_t epoch =
         last_record_.base <= fact.written_at && fact.written_at < last_record_.end
             ? std::max(fact.coordinator_epoch, last_record_.leader_epoch)
@@ -201,14 +204,15 @@ void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Even
     if (!is_replaced) check_step(known, now, fact.from, event);
     std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
     if (steps.size() >= kStepsKept) {
-        // A coordinator that cannot commit takes all steps from the same state.
+        // If a coordinator cannot commit, all its changes start from the same state, so that state
+        // is kept.
         const auto is_origin = [&](const Step& each) {
             return each.state == state_before(fact.from);
         };
         const bool is_needed =
             is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
         const auto oldest = steps.begin() + (is_needed ? 1 : 0);
-        // The next coordinator may go on from any step whose successor is not committed.
+        // The next coordinator may continue from any state whose successor is not committed.
         if (std::next(oldest)->written_at < committed_end(known.log)) steps.erase(oldest);
     }
     steps.push_back(std::move(now));
@@ -253,7 +257,8 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
         return step.state == former && !is_ignored;
     });
     if (origin != known.steps.present.rend() && now.producer_id == origin->producer_id) {
-        // A producer that does not know of the abort must be fenced (KIP-98).
+        // After a timeout, the producer does not know of the abort, so a higher epoch must fence
+        // the producer (KIP-98).
         const std::int64_t least = origin->producer_epoch + (now.is_timeout ? 1 : 0);
         if (now.producer_epoch < least) {
             violations_.add(Invariant::kProducerEpochsIncrease, about,
@@ -291,8 +296,9 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 
 // --- Markers.
 
-/// Also called for decisions that a new coordinator finds in its log. It sends their markers
-/// without waiting for the high watermark, even if it is replaced already.
+/// Checks that the markers match the coordinator's decision. The decision may also be one that a
+/// new coordinator found in its log. The coordinator sends the markers for such a decision without
+/// waiting for the high watermark, even if it has already been replaced.
 void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
@@ -340,7 +346,8 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     Marker& marker = markers_[fact.producer_id][label];
     const bool has_marker = marker.event > last_change(fact.producer_id);
     if (has_marker && *written_in_ < marker.leader_epoch) return;
-    // A leader appends a marker for each attempt of the coordinator, which needs only one of them.
+    // A leader appends a marker for each of the coordinator's attempts, but only one marker has to
+    // be committed.
     const bool is_repeated = has_marker && *written_in_ == marker.leader_epoch;
     const std::int64_t first = is_repeated ? std::min(marker.at, fact.base) : fact.base;
     marker = {.at = first, .leader_epoch = *written_in_, .event = event.id};
@@ -349,7 +356,7 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     const auto decisions = decisions_.find(fact.producer_id);
     const Decision* other = nullptr;
     if (decisions != decisions_.end()) {
-        // Backwards: a marker is nearly always of the latest decision.
+        // The search runs backwards, because a marker nearly always belongs to the latest decision.
         for (auto each = decisions->second.rbegin(); each != decisions->second.rend(); ++each) {
             if (each->epoch != fact.producer_epoch) continue;
             if (each->commit == fact.commit) return;

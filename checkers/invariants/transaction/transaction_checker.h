@@ -19,14 +19,15 @@
 
 namespace assize::checkers {
 
-/// The role in a witness of the state after which a partition is in no open transaction.
+/// A label for one event in the explanation of a violation. The event is the state change after
+/// which the partition is no longer part of an open transaction.
 inline constexpr std::string_view kBatchIsLateFromHere =
     "from here on the leader has to refuse the batch";
 
-/// Checks transactions, as their coordinators report them, and their markers.
+/// Checks the transaction states that coordinators report, and the markers of these transactions.
 ///
-/// A state counts once its record is in __transaction_state. The records of a replaced coordinator,
-/// which may write for a while, are dropped and do not count.
+/// A state counts once its record is in __transaction_state. A replaced coordinator may continue to
+/// write for a while, but its records are dropped and do not count.
 class TransactionChecker {
 public:
     using Events =
@@ -43,36 +44,43 @@ public:
     /// Notes the states that a new coordinator has loaded. Must be called before on_event().
     void on_loaded(const EventOf<model::TransactionCoordinatorLoaded>& event);
     void on_event(const Events& event);
-    /// With ZooKeeper a broker may have a replica of a topic that is not in its metadata cache.
+    /// Called if the cluster uses ZooKeeper. In that mode, a broker may have a replica of a topic
+    /// that is not in its metadata cache.
     void use_zookeeper() { has_zookeeper_ = true; }
 
-    /// Returns the reason why a partition is in no open transaction of a producer: "its coordinator
-    /// has it as Empty". Returns nothing if it is in one, or if no coordinator has the producer id.
+    /// Returns the reason why a partition is not part of an open transaction of this producer, such
+    /// as "its coordinator has it as Empty". Returns std::nullopt if the partition is part of an
+    /// open transaction, or if no coordinator knows the producer id.
     std::optional<std::string> why_not_open(std::int64_t producer_id,
                                             std::string_view partition) const;
-    /// Returns the last change of a producer's transaction that is in the log, or event 0.
+    /// Returns the event of the producer's last state change that is in the log, or event 0 if
+    /// there is no such change.
     sim::EventId last_change(std::int64_t producer_id) const;
-    /// Returns true if the decision of a marker has increased the epoch of the producer.
+    /// Returns true if the decision for a marker with this epoch increased the producer's epoch.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
 
     using Partitions = std::set<std::string, std::less<>>;
-    /// Returns an empty text if no coordinator has had the producer id.
+    /// Returns the producer's transactional id, or an empty string if no coordinator has used the
+    /// producer id.
     std::string transactional_id_of(std::int64_t producer_id) const;
     /// Returns all transactional ids, each with the partitions of its last state.
     std::map<std::string, Partitions> partitions_by_id() const;
 
-    /// A state of a transactional id in the log.
+    /// One state of a transactional id, as written to __transaction_state.
     struct Step {
         std::string state;
         std::int64_t producer_id;
         std::int64_t producer_epoch;
         std::int32_t coordinator_epoch;
-        std::int32_t decided_in;  // Lower if a coordinator wrote it just before it was reloaded.
+        /// The epoch that the coordinator had when it decided. It is lower than `coordinator_epoch`
+        /// if the coordinator wrote the record just before it reloaded its state.
+        std::int32_t decided_in;
         std::int64_t written_at;
         Partitions partitions;
         sim::EventId event;
         bool is_timeout = false;
-        bool has_failed = false;  // It was not committed in time, so its coordinator ignores it.
+        /// True if the record was not committed in time. The coordinator ignores such a record.
+        bool has_failed = false;
 
         bool is_prepared() const { return state == "PrepareCommit" || state == "PrepareAbort"; }
         bool is_decision_of(const model::TransactionMarkersSent& markers) const {
@@ -83,19 +91,21 @@ public:
     /// The states of one transactional id.
     struct Known {
         std::string id;
-        std::string log;                 // Its partition of __transaction_state.
-        CoordinatorRecords<Step> steps;  // The most recent ones.
-        sim::EventId loaded{0};          // By the latest coordinator.
+        std::string log;                 // The id's partition of __transaction_state.
+        CoordinatorRecords<Step> steps;  // The most recent states.
+        sim::EventId loaded{0};  // The event at which the latest coordinator loaded the states.
     };
     const std::map<std::string, Known, std::less<>>& by_id() const { return known_; }
-    /// Returns the last state of a producer's transactional id that is in the log, or null.
+    /// Returns the last state in the log for the producer's transactional id, or null if there is
+    /// no such state.
     const Step* last_step(std::int64_t producer_id) const;
-    /// Returns the highest high watermark of any leader of the partition, or 0 if there was none.
+    /// Returns the highest high watermark that any leader of the partition has reached, or 0 if no
+    /// leader has reported a high watermark.
     std::int64_t committed_end(std::string_view partition) const;
 
 private:
     struct Decision {
-        std::int64_t epoch;  // Epoch of the markers.
+        std::int64_t epoch;  // The producer epoch of the markers.
         bool commit;
         bool raised_epoch;
         sim::EventId event;
@@ -106,11 +116,12 @@ private:
         std::int32_t leader_epoch = -1;
         sim::EventId event{0};
     };
-    /// A partition of the topic that has taken the name of a deleted one.
+    /// A partition of a topic that reuses the name of a deleted topic.
     struct NewPartition {
         std::int64_t committed_end = 0;
-        sim::EventId marker_in_old{0};  // The last one, by a leader of a deleted topic.
-        /// By process and incarnation: an event from which on its metadata has the partition.
+        sim::EventId marker_in_old{0};  // The last marker that a leader of the deleted topic wrote.
+        /// For each process and incarnation, the first event that shows that its metadata contains
+        /// the partition.
         std::map<std::pair<sim::ProcessId, std::uint32_t>, sim::EventId> known_since = {};
     };
     struct NewTopic {
@@ -140,27 +151,32 @@ private:
     OffsetsTopic topic_{"__transaction_state"};
     std::map<std::string, Known, std::less<>> known_;          // By transactional id.
     std::map<std::int64_t, std::string> ids_;                  // By producer id.
-    std::map<std::int64_t, std::vector<Decision>> decisions_;  // By producer id, in order of time.
-    /// The last marker of a producer id in each partition, of its latest leader: one that was
-    /// replaced without knowing it may write a marker, too, which is truncated later.
-    /// If that leader has repeated the marker, `at` is the offset of the first one.
+    std::map<std::int64_t, std::vector<Decision>> decisions_;  // By producer id, oldest first.
+    /// The last marker of each producer id in each partition. Only the latest leader's marker is
+    /// kept, because a marker from a replaced leader is truncated later. If the latest leader wrote
+    /// the marker several times, `at` is the offset of the first copy.
     std::map<std::int64_t, std::map<std::string, Marker, std::less<>>> markers_;
-    /// The leader epoch of the control batch that was appended last. None if a follower copied it.
+    /// The leader epoch of the last control batch that was appended. Empty if a follower appended
+    /// the batch as a copy.
     std::optional<std::int32_t> written_in_;
-    /// The last batch of records that a coordinator appended. Its facts follow at once.
+    /// The last batch of records that a coordinator appended. The events about its state changes
+    /// follow immediately.
     struct {
         std::int64_t base = -1;
         std::int64_t end = -1;
         std::int32_t leader_epoch = -1;
     } last_record_;
-    /// By partition of __transaction_state and leader epoch.
+    /// The coordinator and its load event, keyed by partition of __transaction_state and leader
+    /// epoch.
     std::map<std::pair<std::string, std::int32_t>, std::pair<sim::ProcessId, sim::EventId>>
         coordinators_;
-    std::map<std::string, std::int32_t, std::less<>> loaded_epochs_;  // By partition, the latest.
+    /// The latest epoch in which each partition was loaded.
+    std::map<std::string, std::int32_t, std::less<>> loaded_epochs_;
     bool has_zookeeper_ = false;
     std::map<std::string, NewTopic, std::less<>> deleted_topics_;  // By name.
-    std::vector<std::int64_t> committed_ends_;                 // By the NameId of the partition.
-    std::map<std::string, std::uint32_t, std::less<>> names_;  // The NameIds of these partitions.
+    std::vector<std::int64_t> committed_ends_;  // Indexed by the partition's NameId.
+    /// The NameId of each partition in `committed_ends_`.
+    std::map<std::string, std::uint32_t, std::less<>> names_;
 };
 
 }  // namespace assize::checkers

@@ -20,7 +20,8 @@ void ControlChecker::on_event(const Events& event) {
     } else if (const auto* handled = event.as<ControlRequestHandled>()) {
         on(*handled, broker);
     } else if (const auto* applied = event.as<LeaderAndIsrHandled>()) {
-        // A leader keeps its role and version if it is told of a successor that is not alive.
+        // A leader keeps its role and its version if a request names a new leader that is not
+        // alive.
         if (applied->error != "NONE" || applied->leader != applied->broker) return;
         Replica& replica = broker.partitions[label_in(*applied)];
         replica.version = applied->partition_epoch;
@@ -55,7 +56,8 @@ void ControlChecker::on_process(const Events& event, Broker& broker) {
         broker.id = changed->broker;
         broker.is_running = changed->to == BrokerState::kRunning;
     } else if (broker.id < 0) {
-        return;  // The end of a client, such as the final reader, gives the brokers no more time.
+        // A client's exit, such as the final reader's, must not give the brokers more time.
+        return;
     } else if (event.as<sim::ProcessDied>()) {
         broker = {};
     } else if (event.as<sim::ProcessPaused>() || event.as<sim::ProcessResumed>()) {
@@ -104,7 +106,8 @@ void ControlChecker::on(const ControllerActivated& fact, Broker& broker) {
                     {is_known ? election->second.won_at : sim::EventId(0)});
 }
 
-/// The session may have ended by the time that the broker learns of its znode.
+/// Checks that the broker epoch is the czxid of the broker's znode. The znode may already be gone,
+/// because the session can end before the broker receives the response.
 void ControlChecker::on(const BrokerZnodeCreated& fact, Broker& broker) {
     const auto znode = znodes_.registrations().find(fact.broker);
     if (znode != znodes_.registrations().end() && znode->second != fact.broker_epoch) {
@@ -192,7 +195,8 @@ void ControlChecker::add_disagreements(const std::string& name, const Broker& br
             const std::string label = fmt::format("{}-{}", topic_name, index);
             const auto found = broker.partitions.find(label);
             Replica replica = found == broker.partitions.end() ? Replica() : found->second;
-            // Such a role is one in an earlier topic of that name.
+            // A role from before the partition's first state belongs to an earlier topic with this
+            // name.
             if (replica.role_taken_at < partition.states.front().written_at) replica.leader.reset();
             const bool has_role = broker_lists::contains(partition.replicas, broker.id);
             const bool is_role_wrong = has_role && replica.leader != leader;

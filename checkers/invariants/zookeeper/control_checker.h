@@ -15,8 +15,8 @@
 
 namespace assize::checkers {
 
-/// Compares what brokers and controllers do with the znodes. It also finds the disagreements that
-/// must be gone once the faults have ended.
+/// Compares the actions of brokers and controllers with the znodes. Also finds brokers whose state
+/// differs from the znodes. Such differences must disappear after the faults have ended.
 class ControlChecker {
 public:
     using Events =
@@ -28,26 +28,29 @@ public:
                 model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
                 model::IsrChangeProposed>;
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments outlive this object.
     ControlChecker(const sim::Trace& trace, KafkaZnodes& znodes, Violations& violations)
         : trace_(trace), znodes_(znodes), violations_(violations) {}
 
     void on_event(const Events& event);
 
-    /// A belief of a running broker that differs from the znodes.
+    /// A difference between the state of a running broker and the znodes.
     struct Disagreement {
         Scope scope;
-        std::string text;    // "broker-1 runs, but is not registered"
-        sim::Instant since;  // The last change that it may be waiting for.
+        std::string text;  // For example, "broker-1 runs, but is not registered".
+        /// The time of the last change that the broker may still be waiting for.
+        sim::Instant since;
     };
     std::vector<Disagreement> disagreements() const;
 
 private:
     struct Replica {
-        std::optional<std::int32_t> leader = std::nullopt;  // In its role.
+        /// The leader according to the replica's current role.
+        std::optional<std::int32_t> leader = std::nullopt;
         sim::EventId role_taken_at{0};
         std::int32_t cached_leader = -1;
-        std::int32_t version = -1;  // From the last state that made it the leader.
+        /// The version of the last partition state that made this replica the leader.
+        std::int32_t version = -1;
         sim::EventId applied_at{0};
     };
     /// The state of one process of a broker.
@@ -57,8 +60,10 @@ private:
         bool is_paused = false;
         std::int64_t epoch = -1;
         sim::EventId registered_at{0};
-        std::optional<std::int32_t> active_in = std::nullopt;  // Its controller epoch.
-        std::int32_t controller_epoch = -1;                    // The highest that it obeyed.
+        /// The controller epoch, if this broker is an active controller.
+        std::optional<std::int32_t> active_in = std::nullopt;
+        /// The highest controller epoch that the broker has accepted.
+        std::int32_t controller_epoch = -1;
         sim::EventId obeyed_at{0};
         std::map<std::string, Replica, std::less<>> partitions = {};
     };
@@ -76,7 +81,7 @@ private:
     KafkaZnodes& znodes_;
     Violations& violations_;
     std::map<sim::ProcessId, Broker> brokers_;
-    sim::Instant changed_at_ = sim::Instant::origin();  // The last change of any node.
+    sim::Instant changed_at_ = sim::Instant::origin();  // The time of the last change on any node.
 };
 
 }  // namespace assize::checkers

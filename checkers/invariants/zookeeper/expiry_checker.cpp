@@ -58,7 +58,8 @@ void ExpiryChecker::on(const ZkSessionExpired& fact) {
                     {contact ? contact.mapped().event : sim::EventId(0)});
 }
 
-/// A deadline is rounded up to a tick. A second tick is the tolerance.
+/// Reports sessions that should have expired. The leader gets two extra ticks. The first tick is
+/// needed because ZooKeeper rounds a deadline up to a tick, and the second tick is a tolerance.
 void ExpiryChecker::check_overdue(const ZkSessionTouched& fact) {
     const auto server = std::ranges::find(setup_.zookeepers, fact.server, &ZooKeeperSetup::id);
     if (server == setup_.zookeepers.end() || !server->keeps_time) return;

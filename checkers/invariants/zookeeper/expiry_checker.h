@@ -11,16 +11,16 @@
 
 namespace assize::checkers {
 
-/// Checks that ZooKeeper's leader ends a silent session after its timeout, and not before.
-/// Times are readings of the leader's own clock. It is checked when it renews another session,
-/// which shows that it runs.
+/// Checks that ZooKeeper's leader ends a silent session after its timeout, and not earlier. All
+/// times come from the leader's own clock. The checker looks for overdue sessions whenever the
+/// leader renews another session, because the renewal shows that the leader is running.
 class ExpiryChecker {
 public:
     using Events = EventOf<sim::ProcessResumed, model::ZabStateChanged, model::ZkSessionOpened,
                            model::ZkSessionClosed, model::ZkSessionTouched, model::ZkSessionExpired,
                            model::ZnodeWriteSent>;
 
-    /// Requires: both outlive this.
+    /// Requires: The arguments outlive this object.
     ExpiryChecker(const RunConfig& setup, Violations& violations)
         : setup_(setup), violations_(violations) {}
 
@@ -33,7 +33,7 @@ private:
     };
     struct Session {
         sim::Duration timeout;
-        bool is_ending = false;  // Its client or a leader has asked for that.
+        bool is_ending = false;  // True if the client or a leader has asked to close the session.
     };
 
     void on(const model::ZkSessionExpired& fact);
@@ -42,7 +42,8 @@ private:
     const RunConfig& setup_;
     Violations& violations_;
     std::map<std::int64_t, Session> sessions_;
-    /// By server and session, since that server began to lead.
+    /// The last contact of each session, keyed by server and session id. Contains only contacts
+    /// since that server became the leader.
     std::map<std::int32_t, std::map<std::int64_t, Contact>> contacts_;
     std::map<sim::ProcessId, sim::Instant> resumed_at_;
 };

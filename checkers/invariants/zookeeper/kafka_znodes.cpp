@@ -15,7 +15,8 @@ using namespace model;
 
 namespace {
 
-// A real client may write anything, so a missing or malformed value counts as absent.
+// Parses a znode's data as JSON. A real client may write anything, so the functions below treat a
+// malformed value like a missing value.
 
 nlohmann::json json_of_znode(const ZnodeChange& change) {
     return nlohmann::json::parse(change.data.value_or(""), nullptr, false);
@@ -61,7 +62,7 @@ std::vector<std::string> parts_of_znode(std::string_view path) {
     return parts;
 }
 
-/// Returns the group and the partition of "/consumers/billing/offsets/orders/0".
+/// Returns the group and the partition in a path such as "/consumers/billing/offsets/orders/0".
 std::optional<std::pair<std::string, std::string>> owner_of_offset_znode(std::string_view path) {
     const std::vector<std::string> parts = parts_of_znode(path);
     if (parts.size() != 5 || parts[0] != "consumers" || parts[2] != "offsets") return std::nullopt;
@@ -229,7 +230,8 @@ void KafkaZnodes::on_topic(const Write& write, const std::string& name) {
     }
 }
 
-/// Replicas delete their logs, and clients lose the topic, long before its znode may go.
+/// Treats a topic as deleted as soon as its deletion is requested. Replicas delete their logs and
+/// clients lose access to the topic long before the topic's znode can be removed.
 void KafkaZnodes::on_deletion_requested(const Write& write, const std::string& name) {
     const auto topic = topics_.find(name);
     if (topic == topics_.end() || topic->second.deleted_at) return;
@@ -246,7 +248,7 @@ void KafkaZnodes::on_topic_removed(const Write& write, const std::string& name) 
     const auto topic = topics_.extract(name);
     if (!topic || !sessions_of_brokers_.contains(write.transaction.fact.session)) return;
     for (const auto& [index, partition] : topic.mapped().partitions) {
-        // A partition that was added during the deletion never had a state, nor a log.
+        // A partition that was added during the deletion never had a state or a log.
         if (partition.states.empty()) continue;
         for (const std::int32_t broker : partition.replicas) {
             if (partition.deleted_by.contains(broker)) continue;
@@ -265,7 +267,7 @@ void KafkaZnodes::on_config(const Write& write, std::string_view type, const std
         now.emplace(entry.key(), text_of_json(entry.value()));
     }
     const Settings before = std::exchange(configs_[write.change.path], now);
-    // The settings of a deleted topic hold until its logs are gone.
+    // The settings of a deleted topic still apply until its logs are deleted.
     if (write.change.kind == ZnodeChange::Kind::kDelete) return;
     const std::string resource = name == "<default>" ? "" : name;
     for (const auto& [key, value] : before) {
@@ -304,7 +306,7 @@ void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::in
                 .written_at = write.transaction.changed_at};
     check_writer(write, fmt::format("{}-{}", topic, index), state);
     if (partition->states.empty()) partition->topic_id = topics_.at(topic).id;
-    // Only a loss of committed transactions takes versions back.
+    // The version decreases only if ZooKeeper has lost committed transactions.
     partition->states.resize(static_cast<std::size_t>(write.change.version), state);
     partition->states.push_back(std::move(state));
     commit(write, topic, index);
@@ -348,7 +350,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     fact.min_isr = std::min(min_isr_of(topic), static_cast<std::int32_t>(fact.replicas.size()));
     fact.recovering = state.is_recovering;
     const PartitionChanged* before = partitions_.before(fact);
-    // The assignment is another znode, so a replica may leave it before it leaves the ISR.
+    // The assignment and the ISR are in different znodes, so a replica may leave the assignment
+    // before it leaves the ISR.
     std::vector<std::int32_t> leaving = fact.removing;
     for (const std::int32_t broker : before ? before->isr : std::vector<std::int32_t>()) {
         if (!contains(fact.isr, broker) || contains(fact.replicas, broker)) continue;
@@ -361,7 +364,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
         fact.reason = kElectedByOperator;
     }
-    // A later decision would count as one about a new topic of the same name.
+    // A change to a deleted topic is dated to the deletion. With a later date, the checkers would
+    // attribute the change to a new topic with the same name.
     const auto deleted_at = topics_.at(topic).deleted_at;
     being_committed_ = &partition;
     partitions_.commit({.state = fact,

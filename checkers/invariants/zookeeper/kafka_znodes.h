@@ -19,19 +19,21 @@
 
 namespace assize::checkers {
 
-/// Kafka's committed metadata, read from the transactions of ZooKeeper. Checks the writes of
-/// controller epochs, partition states, producer ids and topics.
+/// Reads Kafka's committed metadata from ZooKeeper's transactions. Checks the writes of controller
+/// epochs, partition states, producer ids and topics.
 ///
-/// A controller reports a decision only when ZooKeeper has answered, which may be late or never. So
-/// the checkers drop these reports, and get each committed change from here instead, restated as
-/// the fact that a controller of KRaft would emit, with the zxid as its offset. Offsets of groups
-/// in znodes are restated as facts of a coordinator, in generation and epoch 0. Source: Kafka 3.9,
-/// kafka.zk.ZkData.
+/// A controller reports a decision only after ZooKeeper has responded, and the response may come
+/// late or never. The checkers therefore ignore these reports. Instead, this class *restates* each
+/// committed change, which means that it creates the event that a KRaft controller would emit. The
+/// event's offset is the zxid. Group offsets in znodes are restated as events of a coordinator,
+/// with generation 0 and epoch 0.
+/// Source: Kafka 3.9, kafka.zk.ZkData.
 class KafkaZnodes {
 public:
-    /// Called with a restated fact. It has the id of the current event, and no subjects.
+    /// A function that receives each restated event. The restated event has the id of the current
+    /// event, and has no subjects.
     using Restate = std::function<void(const sim::Event&)>;
-    /// Returns true for the kinds of a controller's decisions that are restated.
+    /// Returns true if the event is a kind of controller decision that this class restates.
     static bool is_decision(const sim::Event& event);
 
     /// A version of the state znode of a partition.
@@ -48,17 +50,21 @@ public:
         std::vector<std::int32_t> adding = {};
         std::vector<std::int32_t> removing = {};
         std::set<std::int32_t> ever_adding = {};
-        std::string topic_id = {};       // When its state was created: the id in its logs.
+        /// The topic id at the time when the state znode was created. The partition's logs have
+        /// this id.
+        std::string topic_id = {};
         std::vector<State> states = {};  // By version.
         sim::Instant changed_at = sim::Instant::origin();
         std::set<std::int32_t> deleted_by = {};  // The brokers that confirmed a deletion.
         bool is_unclean_election_requested = false;
     };
     struct Topic {
-        std::string id = {};  // The last one that its znode had.
+        std::string id = {};  // The last topic id that the topic's znode contained.
         std::map<std::int32_t, Partition> partitions = {};
-        std::optional<sim::EventId> deleted_at = std::nullopt;  // The request to delete it.
-        /// The ids with which clients other than brokers replaced its id, and the first such write.
+        /// The event that requested the topic's deletion.
+        std::optional<sim::EventId> deleted_at = std::nullopt;
+        /// The topic ids that clients other than brokers wrote over the topic's id. Each id maps to
+        /// the first write of that id.
         std::map<std::string, sim::EventId> ids_by_tools = {};
     };
     struct Election {
@@ -67,7 +73,7 @@ public:
         sim::EventId won_at;
     };
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments outlive this object.
     KafkaZnodes(const RunConfig& setup, PartitionHistory& shadows, CommittedPartitions& partitions,
                 Violations& violations, Restate restate)
         : setup_(setup),
@@ -76,19 +82,21 @@ public:
           violations_(violations),
           restate_(std::move(restate)) {}
 
-    /// Called with each transaction once, in order, during the event that completes it.
+    /// Called once for each transaction, in order, during the event that completes the transaction.
     void on_committed(const ZkTransaction& transaction, const sim::Event& event);
 
-    /// Restates the read of an offset of a group.
+    /// If a client has read a group's offset from a znode, restates the read as an offset fetch.
     void on_event(const EventOf<model::ZnodeRead>& event);
 
     const std::map<std::string, Topic, std::less<>>& topics() const { return topics_; }
-    /// Returns null if the assignment of the topic has no such partition.
+    /// Returns the partition, or null if the topic's assignment does not contain it.
     Partition* find(std::string_view topic, std::int32_t partition);
-    /// Requires: a state of the partition is just being passed to CommittedPartitions.
+    /// Returns the partition whose state is being committed.
+    /// Requires: This object is currently passing a state to CommittedPartitions.
     const Partition& being_committed() const { return *being_committed_; }
     const std::map<std::int32_t, Election>& elections() const { return elections_; }  // By epoch.
-    /// Returns the epoch of the owner of /controller, if it has one.
+    /// Returns the epoch of the controller that owns /controller, or std::nullopt if there is no
+    /// owner.
     std::optional<std::int32_t> controller_epoch() const {
         return controller_ ? std::optional(epoch_) : std::nullopt;
     }
@@ -98,7 +106,7 @@ public:
     sim::Instant members_changed_at() const { return members_changed_at_; }
 
 private:
-    /// A change, and its circumstances.
+    /// A znode change, together with its transaction and the current event.
     struct Write {
         const ZnodeChange& change;
         const ZkTransaction& transaction;
@@ -121,7 +129,7 @@ private:
     std::int32_t min_isr_of(const std::string& topic) const;
     template <class Fact>
     void pass_on(const sim::Event& now, const Fact& fact);
-    /// Completes a fact with the controller and the zxid, and passes it on.
+    /// Fills in the controller, its epoch and the zxid, and then passes the event on.
     template <class Fact>
     void restate(const Write& write, Fact fact);
 
@@ -134,7 +142,7 @@ private:
     std::map<std::string, Settings, std::less<>> configs_;  // By path.
     const Partition* being_committed_ = nullptr;
     std::optional<Election> controller_;
-    std::int32_t epoch_ = 0;  // In /controller_epoch.
+    std::int32_t epoch_ = 0;  // The value of /controller_epoch.
     std::map<std::int32_t, Election> elections_;
     std::map<std::int32_t, std::int64_t> registrations_;
     std::set<std::int64_t> sessions_of_brokers_;

@@ -13,7 +13,7 @@ using namespace model;
 
 namespace {
 
-/// Errors that say nothing about the tree.
+/// The errors that do not depend on the state of the tree.
 constexpr auto kErrorsOfRequests = std::to_array<std::string_view>(
     {"SESSIONMOVED", "SESSIONEXPIRED", "BADARGUMENTS", "INVALIDACL", "UNIMPLEMENTED"});
 
@@ -68,7 +68,8 @@ void Linearizability::on_committed(const ZkTransaction& transaction) {
     for (const ZnodeChange& change : transaction.changes) {
         tree_.apply(change, fact.zxid);
         if (change.kind == ZnodeChange::Kind::kDelete) {
-            // A client that is not connected misses a znode that is created and deleted again.
+            // If a znode is created and deleted again while a client is disconnected, the client
+            // gets no watch event.
             for (auto& [id, each] : sessions_) {
                 const auto due = each.due.find({change.path, Watched::kData});
                 if (due != each.due.end() && !tree_.at(change.path, due->second - 1).exists)
@@ -148,7 +149,7 @@ void Linearizability::on_event(const Events& event) {
 
 void Linearizability::on(const ZnodeWriteAnswered& fact, Session& session) {
     const auto found = session.writes.find(fact.xid);
-    // Without an answer the write may still take effect.
+    // If no response arrived, the write may still take effect.
     if (found == session.writes.end() || (fact.zxid == 0 && fact.error != "OK")) return;
     const Write write = std::move(session.writes.extract(found).mapped());
     if (write.zxid == 0 && std::ranges::count(kErrorsOfRequests, fact.error) > 0) return;
@@ -174,7 +175,7 @@ void Linearizability::on(const ZnodeRead& fact, Session& session) {
     see(fact.session, session, fact.zxid);
     const ZnodeTree::State& state = tree_.at(fact.path, fact.zxid);
     const bool is_same_znode =
-        fact.op == "getChildren"  // Its answer has no Stat.
+        fact.op == "getChildren"  // That response has no Stat.
             ? state.children == fact.children
             : std::tie(state.children, state.version, state.mzxid, state.pzxid) ==
                       std::tie(fact.children, fact.version, fact.mzxid, fact.pzxid) &&
@@ -190,7 +191,8 @@ void Linearizability::on(const ZnodeRead& fact, Session& session) {
     if (fact.watch) set_watch(fact, session);
 }
 
-/// Checks that a client does not go back in time, and has the events of its watches up to then.
+/// Checks that the zxids that a client sees never decrease. Also checks that the client has been
+/// notified of all watches that fired up to `zxid`.
 void Linearizability::see(std::int64_t id, Session& session, std::int64_t zxid) {
     if (zxid < session.seen) {
         violate(Invariant::kLinearizableWrites, id,
@@ -209,7 +211,8 @@ void Linearizability::see(std::int64_t id, Session& session, std::int64_t zxid) 
     });
 }
 
-/// After a stale read the transaction that fires the watch may be committed already.
+/// Registers the watch of a read. If the read was stale, the transaction that fires the watch may
+/// already be committed.
 void Linearizability::set_watch(const ZnodeRead& fact, Session& session) {
     const Watched what = fact.op.starts_with("getChildren") ? Watched::kChildren : Watched::kData;
     const Watch watch(fact.path, what);

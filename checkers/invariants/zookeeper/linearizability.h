@@ -15,19 +15,21 @@
 
 namespace assize::checkers {
 
-/// A committed transaction of ZooKeeper, as the first server that applied it has reported it.
+/// A committed ZooKeeper transaction, as reported by the first server that applied it.
 struct ZkTransaction {
     const model::ZkTransactionApplied& fact;
     std::vector<ZnodeChange> changes;
-    std::optional<bool> has_expired;  // Set if it ends its session.
-    sim::EventId changed_at;          // The first of its events.
+    /// Set if the transaction ends its session. True if the session expired.
+    std::optional<bool> has_expired;
+    sim::EventId changed_at;  // The first event of the transaction.
 };
 
 /// Checks that the writes to ZooKeeper are linearizable, and that clients see them in order.
 ///
-/// The order of the zxids is the candidate, so no search is needed. It is a linearization if each
-/// write is first applied between its invocation and its answer, and if the requests in this order
-/// have the same results on a ZnodeTree. Of a real client only the changes are known.
+/// The checker tests only the order of the zxids, so it does not have to search for an order. That
+/// order is a valid linearization under two conditions. First, each write is first applied between
+/// its request and its response. Second, the requests give the same results when they are replayed
+/// on a ZnodeTree in that order. For a real client, the checker knows only the resulting changes.
 class Linearizability {
 public:
     using Events = EventOf<model::ZkClientStateChanged, model::ZnodeWriteSent,
@@ -35,7 +37,7 @@ public:
 
     explicit Linearizability(Violations& violations) : violations_(violations) {}
 
-    /// Called with each transaction once, in order.
+    /// Called once for each transaction, in order.
     void on_committed(const ZkTransaction& transaction);
     void on_event(const Events& event);
 
@@ -43,19 +45,20 @@ private:
     struct Write {
         std::vector<model::ZnodeWriteSent> operations = {};
         sim::EventId sent_at{0};
-        std::int64_t zxid = 0;  // 0 until it is applied.
+        std::int64_t zxid = 0;  // 0 until the write is applied.
         ZnodeTree::Outcome outcome = {};
     };
     enum class Watched : bool { kData, kChildren };
     using Watch = std::pair<std::string, Watched>;
     struct Session {
         bool is_open = false;
-        bool is_simulated = false;                  // Its client emits facts.
-        std::map<std::int32_t, Write> writes = {};  // By xid, until they are answered.
+        bool is_simulated = false;                  // True if the session's client emits events.
+        std::map<std::int32_t, Write> writes = {};  // The writes that have no response yet, by xid.
         std::int32_t last_applied_xid = 0;
-        std::int64_t seen = 0;  // The highest zxid in an answer.
+        std::int64_t seen = 0;  // The highest zxid that the client has seen in a response.
         sim::EventId seen_at{0};
-        /// The watches that a committed transaction has fired, with its zxid.
+        /// The watches that have fired but that the client has not been notified of yet. Each watch
+        /// maps to the zxid of the transaction that fired it.
         std::map<Watch, std::int64_t> due = {};
     };
 
@@ -73,7 +76,8 @@ private:
     ZnodeTree tree_;
     std::int64_t last_zxid_ = 0;
     std::map<std::int64_t, Session> sessions_;
-    std::map<Watch, std::set<std::int64_t>> watches_;  // Those that have not fired, with sessions.
+    /// The watches that have not fired, each with the sessions that set it.
+    std::map<Watch, std::set<std::int64_t>> watches_;
 };
 
 }  // namespace assize::checkers

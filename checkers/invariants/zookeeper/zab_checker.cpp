@@ -100,7 +100,8 @@ void ZabChecker::on(const ZabEpochStored& fact, Server& server) {
                             server.current_epoch),
                 fmt::format("{} and {}", fact.accepted_epoch, fact.current_epoch));
     }
-    // A server with a later currentEpoch wins elections, so it must have that epoch's history.
+    // A server with a later currentEpoch wins elections, so the server must have synced that
+    // epoch's history.
     if (fact.current_epoch > server.current_epoch) {
         check_durable(fact.server, server.last, "stores currentEpoch");
     }
@@ -132,7 +133,7 @@ void ZabChecker::on(const ZabStateChanged& fact, Server& server) {
     }
 }
 
-/// Checks that a transaction was proposed with these bytes, and directly after `last`.
+/// Checks that a leader proposed a transaction with this zxid and digest, directly after `last`.
 void ZabChecker::check_next(Invariant invariant, std::int32_t id, std::int64_t last,
                             std::int64_t zxid, std::uint32_t digest) {
     const auto epoch = epochs_.find(epoch_of_zxid(zxid));
@@ -176,7 +177,8 @@ void ZabChecker::on(const ZabSyncBegan& fact, Server&) {
     servers_[fact.follower].awaits_snapshot |= fact.kind == ZabSyncKind::kSnap;
 }
 
-/// The snapshot may be older than the history that it replaces; the leader sends the rest.
+/// The snapshot may be older than the history that it replaces. The leader then sends the remaining
+/// transactions.
 void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
     if (!includes(committed_, fact.zxid) && !follows_from_lost_data(fact.leader)) {
         violate(Invariant::kZabAppliesInOrder, fact.server, "a snapshot of committed transactions",
@@ -235,7 +237,7 @@ void ZabChecker::establish(const ZabCommitted& fact) {
                             fact.epoch),
                 "it is established in that epoch", {same->second.established_at});
     }
-    // A leader may be established by late acknowledgements, after its successor.
+    // If acknowledgements arrive late, a leader may be established after its successor.
     const auto later = epochs_.upper_bound(fact.epoch);
     const bool is_replaced = !metadata_lost_ && later != epochs_.end() &&
                              servers_[fact.server].accepted_at < later->second.established_at;
@@ -258,7 +260,7 @@ void ZabChecker::on(const ZabCommitted& fact, Server& server) {
     const auto has_it = [&](const auto& each) {
         const Server& other = each.second;
         if (&other == &server) return server.durable >= fact.zxid;
-        // A follower may have gone on to a later leader while its acknowledgement was under way.
+        // A follower may have moved to a later leader while its acknowledgement was in flight.
         return other.acknowledged_epoch > fact.epoch ||
                (other.acknowledged_epoch == fact.epoch && other.acknowledged >= fact.zxid);
     };

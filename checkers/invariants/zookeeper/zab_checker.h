@@ -14,12 +14,15 @@
 
 namespace assize::checkers {
 
-/// Checks that the servers of ZooKeeper agree on one sequence of transactions, and keep it.
+/// Checks that the ZooKeeper servers agree on one sequence of transactions, and never lose it.
 ///
-/// A history is named by its last zxid: each epoch continues one earlier history. A server whose
-/// disk lost synced data by a fault is *forgetful* until it serves again. ZooKeeper does not
-/// guarantee that commits survive an election with such a server. That is not reported as a
-/// violation, nor is anything later, but metadata_lost() returns the election.
+/// A *history* is a sequence of transactions. Its last zxid identifies it, because each epoch
+/// continues exactly one earlier history.
+///
+/// A server whose disk lost synced data in a fault is called *forgetful* until it serves requests
+/// again. ZooKeeper does not guarantee that committed transactions survive an election in which
+/// such a server takes part. The checker reports neither that loss nor any later violation.
+/// Instead, metadata_lost() returns the election.
 /// Source: Junqueira, Reed and Serafini, "Zab: High-performance broadcast for primary-backup
 /// systems"; ZooKeeper's Zab.tla.
 class ZabChecker {
@@ -31,22 +34,26 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the number of leaders that were established without all committed transactions.
+    /// Returns the number of leaders that were missing committed transactions when they were
+    /// established.
     std::int32_t setbacks() const { return setbacks_; }
-    /// Returns the history of the last of these.
+    /// Returns the last zxid of the latest leader that setbacks() counts, at the time when that
+    /// leader was established.
     std::int64_t restart() const { return restart_; }
-    /// Returns nothing unless a fault made the ensemble lose committed transactions.
+    /// Returns the election in which ZooKeeper lost committed transactions because of a fault.
+    /// Returns std::nullopt if there was no such election.
     const std::optional<FatalElection>& metadata_lost() const { return metadata_lost_; }
 
 private:
     struct Epoch {
         std::int32_t leader;
-        std::int64_t base;  // The history that it continues.
+        std::int64_t base;  // The last zxid of the history that this epoch continues.
         sim::EventId established_at;
-        std::vector<std::uint32_t> digests = {};  // One for each proposal, by counter - 1.
+        /// The digest of each proposal. The index is the counter of the zxid minus 1.
+        std::vector<std::uint32_t> digests = {};
     };
     struct Server {
-        std::int64_t last = 0;  // Its history ...
+        std::int64_t last = 0;  // The last zxid in the server's log.
         std::int64_t durable = 0;
         std::int64_t applied = 0;
         sim::EventId logged_at{0};
@@ -54,13 +61,15 @@ private:
         sim::EventId accepted_at{0};
         std::int32_t current_epoch = 0;
         std::optional<std::int32_t> leader = std::nullopt;
-        sim::EventId elected_at{0};  // The end of its last election.
-        /// Its last acknowledgement, which counts even if it fails afterwards.
+        sim::EventId elected_at{0};  // The event that ended the server's last election.
+        /// The server's last acknowledgement. It still counts if the server fails afterwards.
         std::int32_t acknowledged_epoch = 0;
         std::int64_t acknowledged = 0;
         std::uint64_t started_at = 0;
         bool is_forgetful = false;
-        bool awaits_snapshot = false;  // It may replace its history before it says so.
+        /// True while the server expects a snapshot. The server may replace its history before it
+        /// emits the event for the snapshot.
+        bool awaits_snapshot = false;
     };
 
     void on(const model::ZabStarted& fact, Server& server);
@@ -83,7 +92,8 @@ private:
     void check_kept(std::int32_t id, std::int64_t zxid);
     /// Returns true if a history contains a transaction.
     bool includes(std::int64_t history, std::int64_t zxid) const;
-    /// Returns true if a forgetful server explains what a leader has done, and notes the loss.
+    /// Returns true if a forgetful server explains what the leader did. In that case, also records
+    /// the loss of metadata.
     bool follows_from_lost_data(std::int32_t leader);
     void violate(Invariant invariant, std::int32_t id, std::string expected, std::string observed,
                  std::vector<sim::EventId> witnesses = {});
@@ -92,7 +102,7 @@ private:
     Violations& violations_;
     std::map<std::int32_t, Server> servers_;
     std::int32_t size_ = 0;
-    std::map<std::int32_t, Epoch> epochs_;  // The established ones.
+    std::map<std::int32_t, Epoch> epochs_;  // Contains only established epochs.
     std::int64_t committed_ = 0;
     sim::EventId committed_at_{0};
     std::int32_t setbacks_ = 0;
@@ -100,7 +110,7 @@ private:
     std::optional<FatalElection> metadata_lost_;
 };
 
-/// Returns a zxid as ZooKeeper writes it: "0x100000003".
+/// Formats a zxid as ZooKeeper does, such as "0x100000003".
 std::string zxid_text(std::int64_t zxid);
 
 }  // namespace assize::checkers

@@ -91,7 +91,7 @@ ZnodeTree::Outcome ZnodeTree::try_out(std::span<const model::ZnodeWriteSent> ope
             : each.op == "setData"
                 ? ZnodeChange{kSetData, path, each.data, old.version + 1, old.owner}
                 : ZnodeChange{kCreate, path, each.data, 0, each.ephemeral ? each.session : 0});
-        // The next operation of a multi sees this one.
+        // Apply the change temporarily, because the next operation of a multi request must see it.
         apply(outcome.changes.back(), INT64_MAX);
     }
     for (const ZnodeChange& each : outcome.changes) {

@@ -19,20 +19,22 @@ struct ZnodeChange {
     Kind kind;
     std::string path;
     std::optional<std::string> data = std::nullopt;
-    std::int32_t version = 0;  // The new one; the last one of a deleted znode.
-    std::int64_t owner = 0;    // The session of an ephemeral znode.
+    std::int32_t version = 0;  // The new version, or the last version if the znode was deleted.
+    std::int64_t owner = 0;    // The session that owns the znode, if it is ephemeral.
 
     bool operator==(const ZnodeChange&) const = default;
 };
 
-/// Returns "setData /a v3".
+/// Formats a change, such as "setData /a v3".
 std::string to_string(const ZnodeChange& change);
 
-/// ZooKeeper's tree as a sequential specification, with all earlier states for stale reads.
-/// Source: ZooKeeper Programmer's Guide, "The ZooKeeper Data Model". Departs: no ACLs.
+/// A sequential model of ZooKeeper's tree, which defines the correct result of each request. The
+/// model keeps all earlier states, so that stale reads can be checked.
+/// Source: ZooKeeper Programmer's Guide, "The ZooKeeper Data Model".
+/// Departs: The model has no ACLs.
 class ZnodeTree {
 public:
-    /// The state of a znode from a transaction on.
+    /// The state of a znode after the transaction `zxid`.
     struct State {
         std::int64_t zxid = 0;
         bool exists = false;
@@ -44,33 +46,35 @@ public:
         std::int32_t children = 0;
         std::int32_t children_ever = 0;
     };
-    /// The result of a request. One that fails has no changes.
+    /// The result of a request. A failed request has no changes.
     struct Outcome {
         std::string error = "OK";
         std::vector<ZnodeChange> changes = {};
     };
 
-    /// Has the znodes of a new ensemble.
+    /// Creates a tree with the znodes that a new ZooKeeper ensemble has.
     ZnodeTree();
 
-    /// Returns what the operations of one request do to the latest state, which stays as it is.
+    /// Returns the result that the operations of one request would have on the latest state. The
+    /// tree is left unchanged.
     Outcome try_out(std::span<const model::ZnodeWriteSent> operations);
-    /// Returns the deletions that end a session, by path.
+    /// Returns the deletions that the end of a session causes, sorted by path.
     std::vector<ZnodeChange> deletions_for(std::int64_t session) const;
-    /// Requires: `zxid` is not below that of any earlier change.
+    /// Requires: `zxid` is at least the zxid of every earlier change.
     void apply(const ZnodeChange& change, std::int64_t zxid);
 
-    /// Returns the state of a znode after a transaction.
+    /// Returns the state that a znode had just after the transaction `zxid`.
     const State& at(std::string_view path, std::int64_t zxid) const;
     const State& latest(std::string_view path) const { return at(path, INT64_MAX); }
-    /// Returns the states of a znode after `zxid`.
+    /// Returns all states of a znode that are newer than `zxid`.
     std::span<const State> after(std::string_view path, std::int64_t zxid) const;
 
 private:
     std::string_view error_of(const model::ZnodeWriteSent& operation, std::string_view path) const;
     State& add_state(std::string_view path, std::int64_t zxid);
 
-    std::map<std::string, std::vector<State>, std::less<>> znodes_;  // By path; in order of time.
+    /// The states of each znode, oldest first, by path.
+    std::map<std::string, std::vector<State>, std::less<>> znodes_;
 };
 
 /// Returns "/a" for "/a/b", and "/" for "/a".

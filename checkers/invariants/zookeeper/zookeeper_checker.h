@@ -15,13 +15,13 @@
 
 namespace assize::checkers {
 
-/// The checkers of a cluster with ZooKeeper. Gives them each transaction when the first server has
-/// applied it, and checks that the other servers have the same tree.
+/// Combines the checkers for a cluster with ZooKeeper. Passes each transaction to these checkers as
+/// soon as the first server has applied it, and checks that the other servers get the same tree.
 ///
-/// After the ensemble has lost committed transactions, only Kafka's metadata is still followed.
+/// After ZooKeeper has lost committed transactions, this class tracks only Kafka's metadata.
 class ZooKeeperChecker {
 public:
-    /// Requires: all outlive this.
+    /// Requires: The arguments outlive this object.
     ZooKeeperChecker(const RunConfig& setup, const sim::Trace& trace,
                      const ProcessHistory& processes, PartitionHistory& shadows,
                      CommittedPartitions& partitions, Violations& violations,
@@ -57,10 +57,10 @@ private:
     ExpiryChecker expiries_;
     KafkaZnodes znodes_;
     ControlChecker control_;
-    std::int64_t last_zxid_ = 0;  // The last transaction that was passed on.
+    std::int64_t last_zxid_ = 0;  // The last transaction that was passed to the checkers.
     std::int32_t setbacks_ = 0;
     std::map<std::int64_t, Digest> digests_;  // By zxid.
-    // The transaction that is being applied for the first time.
+    // These fields collect the transaction that a server is applying for the first time.
     std::vector<ZnodeChange> changes_;
     std::optional<bool> has_expired_;
     std::optional<sim::EventId> changed_at_;

@@ -106,7 +106,9 @@ Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& gro
     return promised(group + " commits the processed records before a partition is revoked");
 }
 
-/// Any broker writes such an offset for any client, and reads it from its own server of ZooKeeper.
+/// Returns "not promised" if the guarantee depends on the order of commits and the group stores its
+/// offsets in ZooKeeper. Any broker writes such an offset for any client, and each broker reads the
+/// offset from its own ZooKeeper server. Returns std::nullopt in all other cases.
 std::optional<Guarantee> limit_of_offsets_in_zookeeper(Property property, const RunConfig& setup,
                                                        std::string_view group) {
     const bool needs_order =
@@ -124,7 +126,8 @@ std::optional<Guarantee> limit_of_offsets_in_zookeeper(Property property, const 
         group));
 }
 
-/// Returns why a worker of the pipeline is not promised exactly once; none if it is.
+/// Returns the reason why exactly-once processing is not guaranteed for a pipeline worker. Returns
+/// std::nullopt if the worker's settings are sufficient.
 std::optional<std::string> lack_of_worker(const RunConfig& setup, const std::string& worker) {
     const ProducerSetup* producer = setup.producer(worker);
     const ConsumerSetup* consumer = setup.consumer(worker);
@@ -139,7 +142,8 @@ std::optional<std::string> lack_of_worker(const RunConfig& setup, const std::str
     return std::nullopt;
 }
 
-/// Whether all workers write with one transactional id, so that a new one fences the others.
+/// Returns true if all workers use the same transactional id. A new worker then fences the other
+/// workers.
 bool has_one_id(const RunConfig& setup, const PipelineSetup& pipeline) {
     std::set<std::string_view> ids;
     for (const std::string& worker : pipeline.workers) {
@@ -173,8 +177,10 @@ Guarantee without_verification() {
         "transaction that never ends");
 }
 
-/// Returns the guarantee for the records of a producer; none if the property does not depend on
-/// the configuration of producers. Source: P6 and P7; docs/kafka/rules.md#loss-of-records.
+/// Returns whether Kafka gives the guarantee for the records of a producer. Returns std::nullopt if
+/// the guarantee does not depend on the producer's configuration.
+/// Source: the invariants `written_at_most_once` and `written_in_order`;
+/// docs/kafka/rules.md#loss-of-records.
 std::optional<Guarantee> guarantee_for_producer(Property property, const ProducerSetup& producer) {
     switch (property) {
         case Property::kAckedSurvives:
@@ -187,9 +193,10 @@ std::optional<Guarantee> guarantee_for_producer(Property property, const Produce
     }
 }
 
-/// Returns the guarantee for the records that a group or pipeline processes; none if the property
-/// is not about them. A group has it if each of its members has: that follows from when they
-/// commit. Source: C7 and T12; KIP-447.
+/// Returns whether Kafka gives the guarantee for the records that a group or a pipeline processes.
+/// Returns std::nullopt if the guarantee is not about these records. A group has the guarantee if
+/// all its members have the guarantee, which depends on when each member commits.
+/// Source: the invariants `processing_follows_commits` and `one_output_per_input`; KIP-447.
 std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup,
                                              std::string_view group) {
     if (auto limit = limit_of_offsets_in_zookeeper(property, setup, group)) return limit;
@@ -220,7 +227,8 @@ Guarantee Contract::of(Property property) const {
         if (!consumer.membership) continue;
         auto of_group = guarantee_for_group(property, setup_, consumer.membership->group);
         if (of_group && of_group->is_promised()) return std::move(*of_group);
-        // A pipeline, or a group that hands partitions over, is the subject of its property.
+        // Exactly-once is mainly about pipelines, and orderly handover is about groups. For these
+        // guarantees, the result for the group replaces the result for the producers.
         const bool is_subject =
             property == Property::kExactlyOnce || property == Property::kOrderlyHandover;
         const bool is_of_offsets =
@@ -306,8 +314,8 @@ Guarantee Contract::of_progress(Property property) const {
     return promised("the cluster and its clients make progress after the faults have ended");
 }
 
-/// Returns true if a leader asks the coordinator before it writes a batch of a transaction
-/// (KIP-890).
+/// Returns true if a leader verifies a transaction with the coordinator before the leader writes a
+/// batch of that transaction (KIP-890).
 bool Contract::verifies_writes() const {
     return setup_.transaction_version >= 2 || setup_.verifies_transactions;
 }

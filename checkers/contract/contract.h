@@ -10,7 +10,7 @@
 
 namespace assize::checkers {
 
-/// Whether Kafka's documentation promises a property, with the reason in a sentence.
+/// States whether Kafka's documentation gives a guarantee, and explains why in one sentence.
 struct Guarantee {
     Promise promise;
     std::string reason;
@@ -25,16 +25,18 @@ inline Guarantee not_promised(std::string reason) {
     return {.promise = Promise::kNone, .reason = std::move(reason)};
 }
 
-/// The guarantees that Kafka's documentation gives for a configuration. Faults change none of them,
-/// except that progress is promised only after they have ended.
+/// The guarantees that Kafka's documentation gives for a configuration. Faults do not change these
+/// guarantees, with one exception: progress is guaranteed only after the faults have ended.
 class Contract {
 public:
-    /// Requires: both outlive this.
+    /// Requires: The arguments must outlive this object.
     Contract(const RunConfig& setup, const Healing& healing) : setup_(setup), healing_(healing) {}
 
-    /// Returns the guarantee for the whole run: promised if it is promised to any client.
+    /// Returns whether Kafka gives the guarantee in this run. It is enough that Kafka gives the
+    /// guarantee to one client.
     Guarantee of(Property property) const;
-    /// Returns the guarantee for the clients and records of a violation.
+    /// Returns whether Kafka gives the guarantee for the clients and records that are involved in
+    /// `violation`.
     Guarantee of(Property property, const Violation& violation) const;
 
 private:

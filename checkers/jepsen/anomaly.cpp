@@ -8,13 +8,14 @@ namespace {
 
 using enum AnomalyKind;
 
-// Kafka's transactions are never isolated from one another's writes, and other clients' records
-// may lie between those of a transaction: checkers that know no configuration must allow it.
+// Kafka does not isolate the writes of different transactions from each other. Records from other
+// clients can therefore appear between the records of a transaction. This is allowed with every
+// configuration.
 bool is_always_allowed(AnomalyKind kind) {
     return kind == kIntSendSkip || kind == kG0 || kind == kG0Realtime;
 }
 
-// A rebalance moves positions, and says so nowhere in the history.
+// A rebalance changes the positions of consumers, and the history does not record these changes.
 bool is_allowed_by_subscribing(AnomalyKind kind) {
     return kind == kPollSkip || kind == kNonmonotonicPoll;
 }
@@ -28,21 +29,23 @@ bool is_isolation(AnomalyKind kind) {
            kind == kG1c || kind == kG1cRealtime;
 }
 
-// Returns true for anomalies of consumer groups whose committed offsets are wrong.
+// Returns true for the anomalies that concern the committed offsets of a consumer group.
 bool is_of_groups(AnomalyKind kind) {
     return kind == kCommittedOffsetRegress || kind == kGroupDeliversTwice ||
            kind == kGroupLosesRecords;
 }
 
-// Anomalies that a configuration allows, whatever the faults.
+// Returns true if the configuration allows the anomaly, regardless of the faults.
 bool is_allowed_by(const KafkaContract& contract, AnomalyKind kind, Trait trait) {
     if (contract.acks != KafkaContract::Acks::kAll) {
-        // What one replica acknowledged goes with it, and another record takes its offset.
+        // A record that only one replica stored can be lost with that replica. Another record then
+        // gets the same offset.
         if (is_loss(kind) || kind == kAppendNotLinearizable) return true;
         if (kind == kNonmonotonicSend || trait == Trait::kAcknowledgedOnly) return true;
     }
     if (contract.unclean_leader_election_enable) {
-        // Logs grow shorter, and consumers go back with them.
+        // An unclean election can truncate the log, and consumers then move back to the new log
+        // end.
         if (is_loss(kind) || is_allowed_by_subscribing(kind) || is_of_groups(kind)) return true;
         if (kind == kInconsistentOffsets || kind == kAppendNotLinearizable) return true;
         if (kind == kNonmonotonicSend) return true;
@@ -94,7 +97,8 @@ void HistoryAnomaly::tell(std::string_view name, Term term) {
 
 bool HistoryFindings::is_allowed(AnomalyKind kind, Trait trait, const Setting& setting) {
     if (is_always_allowed(kind)) return true;
-    if (trait == Trait::kAppendOrder) return true;  // Only there when ww-deps asks for it.
+    // Such cycles are searched for only if the option ww-deps is set.
+    if (trait == Trait::kAppendOrder) return true;
     if (setting.sub_via == SubVia::kSubscribe && is_allowed_by_subscribing(kind)) return true;
     return setting.contract && is_allowed_by(*setting.contract, kind, trait);
 }

@@ -15,36 +15,46 @@
 
 namespace assize::checkers {
 
-/// What can be wrong with a client history. Jepsen's names where Jepsen has one.
+/// The kinds of anomalies in a client history. We use Jepsen's name if Jepsen has a name for the
+/// anomaly.
 enum class AnomalyKind : std::uint8_t {
-    kG0,           // Transactions overwrite one another in a circle.
-    kG0Realtime,   // The same, with real time in the circle.
-    kG1a,          // A value is polled whose send surely failed.
-    kG1c,          // Transactions see one another in a circle.
-    kG1cRealtime,  // The same with real time, such as a value polled before its send.
-    kAbortedReadInAbortedReader,  // G1a, and the reader failed or crashed too. Not in Jepsen.
-    kAppendNotLinearizable,       // Sent after another was acknowledged, and lies before it. Ours.
-    kCommittedOffsetRegress,      // A group commits a lower offset than before. Ours.
-    kDuplicate,                   // A value at two offsets.
-    kGarbageRead,          // A value is polled that nobody sent. Jepsen's checker dies of it.
-    kGroupDeliversTwice,   // A group is given a message whose offset it had committed. Ours.
-    kGroupLosesRecords,    // A group commits past a message that it never polled. Ours.
-    kInconsistentOffsets,  // Two values at one offset.
-    kIntNonmonotonicPoll,  // One operation polls backwards, or the same again.
-    kIntNonmonotonicSend,  // One operation's sends lie in another order.
-    kIntPollSkip,          // One operation's polls pass over a message.
-    kIntSendSkip,          // Another's message lies between one operation's sends.
-    kLostWrite,            // A message that was surely sent, and polls pass it by.
-    kNonmonotonicPoll,     // A process polls what it has polled, or before.
-    kNonmonotonicSend,     // A process's sends lie in another order.
-    kPollSkip,             // A process's polls pass over a message.
-    kPrecommittedRead,     // A transaction polls what it sends itself.
-    kUnseen,               // Acknowledged messages that nobody had polled at the end.
+    kG0,          // Transactions overwrite each other in a cycle.
+    kG0Realtime,  // A G0 cycle that includes a real-time dependency.
+    kG1a,         // A value was polled although its send definitely failed.
+    kG1c,         // Transactions read each other's writes in a cycle.
+    /// A G1c cycle that includes a real-time dependency. For example, a value was polled before it
+    /// was sent.
+    kG1cRealtime,
+    /// A G1a anomaly in which the reader also failed or crashed. Jepsen does not have this anomaly.
+    kAbortedReadInAbortedReader,
+    /// A message was sent after another message was acknowledged, but has a lower offset. Jepsen
+    /// does not have this anomaly.
+    kAppendNotLinearizable,
+    /// A group committed a lower offset than before. Jepsen does not have this anomaly.
+    kCommittedOffsetRegress,
+    kDuplicate,    // A value appears at two offsets.
+    kGarbageRead,  // A value was polled but never sent. Jepsen's checker crashes on such a history.
+    /// A group received a message although the group had already committed past it. Jepsen does not
+    /// have this anomaly.
+    kGroupDeliversTwice,
+    /// A group committed past a message that it never polled. Jepsen does not have this anomaly.
+    kGroupLosesRecords,
+    kInconsistentOffsets,  // Two different values appear at one offset.
+    kIntNonmonotonicPoll,  // Within one operation, the polls go backwards or repeat a message.
+    kIntNonmonotonicSend,  // The sends of one operation appear in the log in a different order.
+    kIntPollSkip,          // Within one operation, the polls skip a message.
+    kIntSendSkip,  // A message from another operation appears between the sends of one operation.
+    kLostWrite,    // A message was definitely sent, but the polls skipped it.
+    kNonmonotonicPoll,  // A process polls the same message again, or an earlier message.
+    kNonmonotonicSend,  // The sends of one process appear in the log in a different order.
+    kPollSkip,          // The polls of one process skip a message.
+    kPrecommittedRead,  // A transaction polls a message that the same transaction sends.
+    kUnseen,            // Acknowledged messages had not been polled when the history ended.
 };
 constexpr std::size_t kAnomalyKinds = 23;
 std::string_view to_string(AnomalyKind kind);
 
-/// What an anomaly consists of, by Jepsen's names where it has them.
+/// The value of one detail of an anomaly. Details use Jepsen's names where Jepsen has names.
 using Term =
     std::variant<std::int64_t, std::string, KeyId, MessageId, OpId, std::vector<std::int64_t>,
                  std::vector<std::string>, std::vector<MessageId>, std::vector<OpId>>;
@@ -53,12 +63,13 @@ struct Detail {
     Term term;
 };
 
-/// Where two anomalies of one kind are not equally bad.
+/// Distinguishes anomalies that have the same kind but are not equally serious.
 enum class Trait : std::uint8_t {
     kNone,
-    kAppendOrder,       // A cycle that needs the order in which records were appended.
-    kFuture,            // A cycle of two: something was polled before its send began.
-    kAcknowledgedOnly,  // Offsets that contradict one another, of which at most one was polled.
+    kAppendOrder,  // The cycle depends on the order in which records were appended.
+    kFuture,       // The cycle has two operations: a message was polled before its send started.
+    /// Several values claim one offset, but at most one of these values was polled.
+    kAcknowledgedOnly,
 };
 
 struct HistoryAnomaly {
@@ -67,13 +78,14 @@ struct HistoryAnomaly {
     std::vector<Detail> details;
     std::string expected;
     std::string observed;
-    std::vector<OpId> ops = {};  // The operations that show it, each also in `details`.
+    /// The operations that show the anomaly. Each operation also appears in `details`.
+    std::vector<OpId> ops = {};
 
     /// Adds a detail.
     void tell(std::string_view name, Term term);
 };
 
-/// Anomalies of one kind: how many there are, and the first of them.
+/// The number of anomalies of one kind, and the first kMaxShown of these anomalies.
 struct AnomalyGroup {
     static constexpr std::size_t kMaxShown = 32;
 
@@ -82,13 +94,14 @@ struct AnomalyGroup {
 };
 using AnomalyGroups = std::map<AnomalyKind, AnomalyGroup>;
 
-/// Takes anomalies down, sorted by whether the setting allows them.
+/// Collects anomalies. Anomalies that the setting allows are kept separate from the forbidden
+/// anomalies.
 class HistoryFindings {
 public:
     explicit HistoryFindings(const Setting& setting) : setting_(setting) {}
 
-    /// Counts an anomaly. `describe()` makes the HistoryAnomaly, and is called for the first ones
-    /// only.
+    /// Counts an anomaly. `describe()` must create the HistoryAnomaly. It is called only for the
+    /// first kMaxShown anomalies of each kind.
     template <class Describe>
     void add(AnomalyKind kind, Trait trait, const Describe& describe) {
         auto& groups = is_allowed(kind, trait, setting_) ? allowed_ : forbidden_;

@@ -5,50 +5,57 @@
 
 namespace assize::checkers {
 
-// One check per family of anomalies. Each adds what it finds, in the order of the history, in time
-// linear in the history unless it says otherwise.
-// Source: jepsen.tests.kafka, where not said to be ours.
+// This file declares one check for each family of anomalies. Each check adds its anomalies in the
+// order of the history. A check takes linear time in the size of the history, unless its comment
+// says otherwise.
+// Source: jepsen.tests.kafka, except for the checks that are marked "not in Jepsen".
 
-/// inconsistent-offsets: an offset holds two values.
+/// Finds inconsistent-offsets: two different values appear at one offset.
 void check_inconsistent_offsets(const Logs& logs, HistoryFindings& findings);
-/// duplicate: a value lies at two offsets. Polling one offset twice is none.
+/// Finds duplicate: a value appears at two offsets. Polling an offset twice is not a duplicate.
 void check_duplicates(const Logs& logs, HistoryFindings& findings);
 
-/// G1a and aborted-read-in-aborted-reader: what surely failed to be sent is polled.
+/// Finds G1a and aborted-read-in-aborted-reader: a value was polled although its send definitely
+/// failed.
 void check_aborted_reads(const Logs& logs, HistoryFindings& findings);
-/// garbage-read (ours): what nobody sent is polled.
+/// Finds garbage-read (not in Jepsen): a value was polled but never sent.
 void check_garbage_reads(const Logs& logs, HistoryFindings& findings);
-/// precommitted-read: one operation sends a value and polls it. Once per operation.
+/// Finds precommitted-read: one operation both sends and polls a value. Reports at most one anomaly
+/// for each operation.
 void check_precommitted_reads(const Logs& logs, HistoryFindings& findings);
 
-/// lost-write: a value was surely sent, a later one was polled, and it was not.
+/// Finds lost-write: a value was definitely sent but never polled, although a later value was
+/// polled.
 void check_lost_writes(const Logs& logs, HistoryFindings& findings);
-/// unseen: values acknowledged that no operation which ended well had polled at the end: lost, or
-/// late. One finding for all of them.
+/// Finds unseen: values were acknowledged, but no successful operation had polled them when the
+/// history ended. These values are either lost or late. Reports one anomaly for all such values.
 void check_unseen(const Logs& logs, HistoryFindings& findings);
 
-/// int-poll-skip, int-nonmonotonic-poll, int-send-skip, int-nonmonotonic-send: within one
-/// operation.
+/// Finds the anomalies within a single operation: int-poll-skip, int-nonmonotonic-poll,
+/// int-send-skip and int-nonmonotonic-send.
 void check_within_operations(const Logs& logs, HistoryFindings& findings);
-/// poll-skip, nonmonotonic-poll, nonmonotonic-send: from one operation of a process to its next.
-/// Departs: a poll of an empty list does not make Jepsen's checker's position unknown.
+/// Finds the anomalies between consecutive operations of a process: poll-skip, nonmonotonic-poll
+/// and nonmonotonic-send.
+/// Departs: Unlike Jepsen's checker, we keep the known position when a poll returns an empty list.
 void check_along_processes(const Logs& logs, HistoryFindings& findings);
 
-/// group-loses-records, group-delivers-twice, committed-offset-regress (ours): checked against the
-/// offsets that a group committed. In a history that names groups these are its commits. Otherwise
-/// a poll that ended well after `subscribe` has committed what it returned, as in Jepsen's
-/// workload.
+/// Finds group-loses-records, group-delivers-twice and committed-offset-regress (not in Jepsen).
+/// The check compares polls with the offsets that a group committed.
+///
+/// If the history names its groups, the check uses the commit operations. Otherwise, the check
+/// assumes that each successful poll after `subscribe` has committed the messages that it returned,
+/// as in Jepsen's workload.
 void check_groups(const Logs& logs, HistoryFindings& findings);
 
-/// append-not-linearizable (ours): what was sent after another's acknowledgement lies before it.
-/// Jepsen sees it as G0-realtime, and allows that.
+/// Finds append-not-linearizable (not in Jepsen): a message was sent after another message was
+/// acknowledged, but has a lower offset. Jepsen classifies this case as G0-realtime and allows it.
 void check_append_order(const Logs& logs, HistoryFindings& findings);
 
-/// G0, G1c, G0-realtime, G1c-realtime: circles of operations of which each must come before the
-/// next. Finds at least one in each strongly connected component that has one, and shows a short
-/// one.
-/// Departs: a cycle is classified by its own edges. One without the order of appends is found, and
-/// is an anomaly, whatever ww-deps says.
+/// Finds G0, G1c, G0-realtime and G1c-realtime. These anomalies are cycles in which each operation
+/// must come before the next operation. The check reports at least one short cycle for each
+/// strongly connected component that contains a cycle.
+/// Departs: We classify a cycle only by its own edges. A cycle that does not depend on the order of
+/// appends is always reported as an anomaly, regardless of the option ww-deps.
 void check_cycles(const Logs& logs, WwDeps ww_deps, HistoryFindings& findings);
 
 }  // namespace assize::checkers

@@ -8,11 +8,11 @@
 
 namespace assize::checkers {
 
-/// What a history says of the Kafka behind it.
+/// The overall result of checking a history.
 enum class Validity : std::uint8_t {
     kValid,
     kInvalid,
-    kUnknown,  // Nothing was sent or polled with success, so nothing was put to the test.
+    kUnknown,  // No send or poll succeeded, so the history does not test anything.
 };
 
 struct HistoryVerdict {
@@ -20,8 +20,10 @@ struct HistoryVerdict {
     HistoryFindings findings;
 };
 
-/// Looks for all anomalies. Time and memory are linear in the history but for sorting.
-/// The history must outlive the verdict's names.
+/// Searches the history for all kinds of anomalies. Apart from sorting, time and memory are linear
+/// in the size of the history.
+/// Requires: The history must outlive the verdict, because the verdict refers to names in the
+/// history.
 HistoryVerdict check_history(const History& history, const Setting& setting);
 
 }  // namespace assize::checkers

@@ -27,7 +27,7 @@ constexpr std::array<std::string_view, 7> kKeys{
     "unclean.leader.election.enable",
 };
 
-// A value and where it stands.
+// A value and its position in the file.
 struct Given {
     std::string value;
     SourcePosition place;
@@ -61,14 +61,14 @@ Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given
     return {};
 }
 
-/// Takes one key after another out of what was given.
+/// Converts the values in the file to typed options, and stores the first error.
 class OptionReader {
 public:
     explicit OptionReader(const GivenByKey& given) : given_(given) {}
 
     bool has(std::string_view key) const { return given_.contains(key); }
 
-    /// Which of `words` the value is; `otherwise` when the key is not there.
+    /// Returns the index of the key's value in `words`. Returns `otherwise` if the key is missing.
     std::size_t word(std::string_view key, std::span<const std::string_view> words,
                      std::size_t otherwise) {
         const auto found = given_.find(key);
@@ -119,7 +119,8 @@ tl::expected<KafkaContract, ReadError> contract_from(const GivenByKey& given) {
         .read_committed = taking.word("isolation.level", kIsolation, 0) == 1,
         .unclean_leader_election_enable = taking.flag("unclean.leader.election.enable", false),
     };
-    // As Kafka's producer does: idempotence is on unless something else rules it out.
+    // As in Kafka's producer, idempotence is enabled by default unless another setting conflicts
+    // with it.
     const bool possible =
         contract.acks == KafkaContract::Acks::kAll && contract.retries && in_flight <= 5;
     const bool asked = taking.flag("enable.idempotence", taking.has("transactional.id"));

@@ -10,33 +10,34 @@
 
 namespace assize::checkers {
 
-/// How consumers came to their partitions: by their own choice, or a group's.
+/// How consumers get their partitions: by manual assignment, or by subscribing as a group.
 enum class SubVia : std::uint8_t { kAssign, kSubscribe };
 
-/// Whether the order of the log counts as an order between transactions.
+/// Whether the order of records in the log also defines an order between their transactions.
 enum class WwDeps : std::uint8_t { kNo, kYes };
 
-/// The configuration under which a history came about, with Kafka's defaults: what it does not
-/// promise is no failure. Source: the rules in anomaly.cpp.
+/// The configuration with which a history was recorded. The defaults are Kafka's defaults. An
+/// anomaly is not a failure if this configuration allows the anomaly.
+/// Source: the rules in anomaly.cpp.
 struct KafkaContract {
     enum class Acks : std::uint8_t { kNone, kLeader, kAll };
 
     Acks acks = Acks::kAll;
     bool enable_idempotence = true;
-    bool retries = true;            // Whether there are any.
-    bool several_in_flight = true;  // max.in.flight.requests.per.connection > 1.
-    bool read_committed = false;    // isolation.level.
+    bool retries = true;            // True if retries > 0.
+    bool several_in_flight = true;  // True if max.in.flight.requests.per.connection > 1.
+    bool read_committed = false;    // True if isolation.level=read_committed.
     bool unclean_leader_election_enable = false;
 };
 
-/// Reads a file in Kafka's format: `key=value` lines, with comments after #. Of all keys those
-/// matter that clients and brokers use: acks, enable.idempotence, retries,
+/// Reads a file in Kafka's properties format: `key=value` lines, and comments that start with #.
+/// Only these keys are used: acks, enable.idempotence, retries,
 /// max.in.flight.requests.per.connection, isolation.level, transactional.id and
-/// unclean.leader.election.enable. Other keys of Kafka's are passed over.
-/// Fails: at a value out of range, a key given twice, or one that looks like a typo.
+/// unclean.leader.election.enable. Other keys are ignored.
+/// Fails: A value is out of range, a key appears twice, or a key looks like a typo.
 tl::expected<KafkaContract, ReadError> read_contract(std::istream& stream);
 
-/// The setting in which a history is checked. Without a contract, Jepsen's rules hold.
+/// The options for checking a history. If `contract` is empty, Jepsen's rules apply.
 struct Setting {
     SubVia sub_via = SubVia::kAssign;
     WwDeps ww_deps = WwDeps::kNo;

@@ -15,10 +15,10 @@ namespace {
 
 using enum AnomalyKind;
 
-/// Some nodes of a graph, each of which can be reached from each other.
+/// A strongly connected component: a set of nodes in which every node can reach every other node.
 using Component = std::vector<DependencyGraph::Node>;
 
-/// One edge of a cycle: `op` must come before the next one's.
+/// One edge of a cycle. `op` must come before the operation of the next step.
 struct CycleStep {
     OpId op;
     Dependency before_next;
@@ -27,9 +27,10 @@ using Cycle = std::vector<CycleStep>;
 
 using Node = DependencyGraph::Node;
 
-/// Finds the strongly connected components of more than one node, among the nodes that are
-/// `allowed` (all of them when it is empty). Time is linear in nodes and edges; no recursion.
-/// Boost.Graph would need a copy of all edges, which this graph computes on demand.
+/// Finds the strongly connected components that have more than one node. Only the nodes in
+/// `allowed` are searched; an empty `allowed` means all nodes. The search does not recurse, and
+/// takes linear time in the number of nodes and edges. We do not use Boost.Graph because it needs a
+/// copy of all edges, while our graph computes its edges on demand.
 /// Source: Tarjan, "Depth-first search and linear graph algorithms" (1972).
 class Tarjan {
 public:
@@ -100,7 +101,8 @@ private:
     const DependencyGraph& graph_;
     Dependencies counted_;
     const std::vector<bool>& allowed_;
-    std::vector<std::uint32_t> number_;  // In the order of first visits, or one of the two above.
+    /// For each node, its number in the order of first visits, or kUnseen or kClosed.
+    std::vector<std::uint32_t> number_;
     std::vector<std::uint32_t> low_;
     std::uint32_t last_number_ = 0;
     std::vector<Node> open_;
@@ -108,7 +110,7 @@ private:
     std::vector<Component> found_;
 };
 
-// Paths from one operation back to itself, shortest first.
+// A breadth-first search for the shortest path from an operation back to itself.
 class CycleSearch {
 public:
     CycleSearch(const DependencyGraph& graph, Dependencies counted, const Component& component)
@@ -119,7 +121,8 @@ public:
     std::size_t steps() const { return steps_; }
     const Component& nodes() const { return sorted_; }
 
-    /// None when there is none shorter than `limit` operations.
+    /// Returns the shortest cycle through `start`. Returns std::nullopt if every such cycle has
+    /// more than `limit` operations.
     std::optional<Cycle> through(Node start, std::size_t limit) {
         ++round_;
         queue_.clear();
@@ -141,7 +144,7 @@ public:
 private:
     struct Reached {
         Node node;
-        std::size_t length;  // In operations.
+        std::size_t length;  // The number of operations on the path.
     };
     struct Trail {
         std::uint32_t round = 0;
@@ -155,7 +158,8 @@ private:
         return reached_[static_cast<std::size_t>(at)];
     }
 
-    // Moments cost nothing, so they go first.
+    // Adds `next` to the queue. A moment (see DependencyGraph) does not make the path longer, so
+    // moments go to the front of the queue.
     void reach(Node next, const Reached& at, std::size_t edge, std::size_t limit) {
         Trail& trail_here = trail(next);
         if (trail_here.round == round_) return;
@@ -167,8 +171,8 @@ private:
         }
     }
 
-    // From the start along the edges to what comes before; reading it from its end gives the order
-    // of time.
+    // Builds the cycle that the search has found. The search follows edges from later to earlier
+    // operations, so reading the path backwards gives the chronological order.
     Cycle path(Node start, Node last, std::size_t last_edge) {
         Cycle cycle;
         bool through_moments = false;
@@ -196,14 +200,15 @@ private:
     const DependencyGraph& graph_;
     Dependencies counted_;
     Component sorted_;
-    std::vector<Trail> reached_;  // By place in sorted_.
+    std::vector<Trail> reached_;  // Has the same indexes as `sorted_`.
     std::deque<Reached> queue_;
     std::uint32_t round_ = 0;
     std::size_t steps_ = 0;
 };
 
-/// A short cycle within a component: the shortest through any of its first operations, as many of
-/// them as some two million steps allow. Realtime counts as one step, however long it was.
+/// Returns a short cycle in a component. The function tries the operations one by one as starting
+/// points, stops after about two million steps, and returns the shortest cycle found. A real-time
+/// dependency counts as one edge, regardless of its duration.
 Cycle short_cycle(const DependencyGraph& graph, Dependencies counted, const Component& component) {
     constexpr std::size_t kMaxSteps = 2'000'000;
     CycleSearch search(graph, counted, component);
@@ -219,8 +224,8 @@ Cycle short_cycle(const DependencyGraph& graph, Dependencies counted, const Comp
     return shortest;
 }
 
-// Which cycles are looked for, each kind with the edges it may have. What is found by an earlier
-// search with fewer kinds of edges is not reported again.
+// One kind of cycle to search for, and the kinds of edges that the cycle may contain. A cycle is
+// not reported again if an earlier search with fewer kinds of edges has found it.
 struct Search {
     AnomalyKind kind;
     Trait trait;
@@ -259,7 +264,8 @@ HistoryAnomaly anomaly_of(const Logs& logs, const DependencyGraph& graph, const 
             .ops = ops};
 }
 
-// A poll that returned before the send began is the plainest cycle, and is reported each time.
+// Reports every poll that returned a message before the send of that message started. This is the
+// simplest kind of cycle. Returns which nodes were reported.
 std::vector<bool> check_reads_of_the_future(const Logs& logs, const DependencyGraph& graph,
                                             HistoryFindings& findings) {
     const History& history = logs.history();
@@ -304,7 +310,8 @@ public:
     }
 
 private:
-    // The nodes of the cycles that were reported, and what edges those had.
+    // The nodes of the cycles that one search has reported, and the kinds of edges that the search
+    // used.
     struct Told {
         Dependencies counted;
         std::vector<bool> nodes;

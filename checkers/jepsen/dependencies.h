@@ -10,28 +10,31 @@
 
 namespace assize::checkers {
 
-/// Why one operation comes before another.
+/// The reason why one operation must come before a second operation.
 enum class Dependency : std::uint8_t {
-    kWw,        // The other's message lies right behind its message.
-    kWr,        // The other polled its message.
-    kRealtime,  // It had ended well before the other began.
+    /// The second operation's message directly follows the first operation's message in the log.
+    kWw,
+    kWr,        // The second operation polled a message that the first operation sent.
+    kRealtime,  // The first operation succeeded before the second operation started.
 };
 ENUM_NAMES(Dependency);
 
-/// Which dependencies count.
+/// Selects the kinds of dependencies that a search follows.
 struct Dependencies {
     bool ww;
     bool wr;
     bool realtime;
 };
 
-/// The operations of a history, and from each an edge to what must come *before* it. Cycles are the
-/// same in both directions, and this one is in the history already: nothing is stored for an edge.
+/// The dependencies between the operations of a history. Each edge leads from an operation to an
+/// operation that must come *before* it. The direction does not matter for finding cycles. We use
+/// this direction because such edges can be computed from the history and need no storage.
 ///
-/// Nodes are the operations, and then the *moments* at which operations ended well, in order. An
-/// operation points to the last moment before it began, a moment to its operation and to the
-/// moment before: a path through moments is a realtime dependency, and there are three edges an
-/// operation instead of as many as pairs.
+/// The first nodes are the operations. The remaining nodes are *moments*: the times at which
+/// operations succeeded, in chronological order. An operation has an edge to the last moment before
+/// its start. A moment has edges to its own operation and to the previous moment. A path through
+/// moments is therefore a real-time dependency. This needs three edges per operation instead of one
+/// edge per pair of operations.
 class DependencyGraph {
 public:
     using Node = std::uint32_t;
@@ -42,16 +45,18 @@ public:
     std::size_t nodes() const { return operations_ + moments_.size(); }
     bool is_operation(Node node) const { return node < operations_; }
 
-    /// How many edges leave a node, counting some that successor() says are none.
+    /// Returns the number of edges that leave a node. The number includes the edges for which
+    /// successor() returns kNone.
     std::size_t degree(Node node) const;
-    /// Where an edge leads: kNone when it does not count, or leads back to where it leaves.
-    /// Requires: `edge` < degree(node).
+    /// Returns the node to which an edge leads. Returns kNone if the kind of the edge is not in
+    /// `counted`, or if the edge leads back to `node`.
+    /// Requires: `edge` must be less than degree(node).
     Node successor(Node node, std::size_t edge, Dependencies counted) const;
-    /// What an edge between two operations stands for.
-    /// Requires: `node` is an operation, and the edge leads to another.
+    /// Returns the kind of dependency that an edge represents.
+    /// Requires: The edge must lead from `op` to another operation.
     Dependency dependency(OpId op, std::size_t edge) const;
 
-    /// One sentence that says why `first` comes before `second`, for people.
+    /// Returns a sentence that explains to the user why `first` comes before `second`.
     std::string why(OpId first, OpId second, Dependency dependency) const;
 
 private:
@@ -61,7 +66,7 @@ private:
     const Logs& logs_;
     const History& history_;
     Node operations_;
-    std::vector<Node> moments_;  // The operations that ended well, in order.
+    std::vector<Node> moments_;  // The successful operations, in the order in which they ended.
 };
 
 }  // namespace assize::checkers

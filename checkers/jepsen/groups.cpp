@@ -14,10 +14,10 @@ namespace assize::checkers {
 
 namespace {
 
-// The group of all who subscribe in a history that names no groups.
+// If a history does not name its groups, all consumers that subscribe belong to this group.
 constexpr std::uint32_t kSubscribers = History::kNoGroup - 1;
 
-// A commit that ended well.
+// A successful commit.
 struct GroupCommit {
     std::uint32_t invoked;
     std::uint32_t finished;
@@ -25,25 +25,26 @@ struct GroupCommit {
     OpId op;
 };
 
-// The records of one key that a group got.
+// The commits and polls of one group for one key.
 struct GroupKey {
-    std::vector<GroupCommit> commits = {};  // In the order in which they ended.
-    std::vector<std::int64_t> polled = {};  // Offsets, by operations of any outcome.
+    std::vector<GroupCommit> commits = {};  // Sorted by the time at which the commits ended.
+    /// The polled offsets, including those from operations that did not succeed.
+    std::vector<std::int64_t> polled = {};
 
-    // The last commit that had ended before an operation was invoked.
+    // Returns the last commit that ended before position `invoked` in the history, or null.
     const GroupCommit* committed_before(std::uint32_t invoked) const {
         const auto next = std::ranges::lower_bound(commits, invoked, {}, &GroupCommit::finished);
         return next == commits.begin() ? nullptr : &*std::prev(next);
     }
 };
 
-// A consumer: its group, and when it was assigned each key.
+// The group of a consumer, and the time at which each key was assigned to the consumer.
 struct Member {
     std::uint32_t group = History::kNoGroup;
     std::map<KeyId, std::uint32_t> assigned = {};
 };
 
-// An operation that may have polled, and nobody knows what.
+// An operation with an unknown outcome, which may have polled any messages.
 struct Unknown {
     std::uint32_t group;
     std::uint32_t invoked;
@@ -105,7 +106,7 @@ private:
             std::int64_t& end = next.try_emplace(key, 0).first->second;
             end = std::max(end, each.offset + 1);
         }
-        // Jepsen's consumers commit what they polled before they say that all went well.
+        // Jepsen's consumers commit the polled messages before they report success.
         if (member.group != kSubscribers || operation.outcome != Outcome::kOk) return;
         for (const auto& [key, offset] : next) {
             keys_[{member.group, key}].commits.push_back(
@@ -113,7 +114,8 @@ private:
         }
     }
 
-    // A consumer begins at the offset that was committed when it was assigned the key, or later.
+    // Reports a message that was delivered again. A consumer must start at or after the offset that
+    // was committed when the key was assigned to the consumer.
     void check_again(OpId op, const Polled& polled, const GroupKey& key, std::uint32_t group,
                      std::uint32_t assigned) {
         const GroupCommit* before = key.committed_before(assigned);
@@ -166,12 +168,13 @@ private:
         });
     }
 
-    // A message that others polled is lost to the group when it lies between two of the group's
-    // commits and no member ever polled it.
+    // Reports the messages that a group has lost. A message is lost if its offset is between two
+    // commits of the group, no member of the group polled it, and another consumer did poll it.
     void check_losses(std::uint32_t group, KeyId key, GroupKey& of_group) {
         if (of_group.commits.size() < 2) return;
         std::ranges::sort(of_group.polled);
-        std::vector<std::int64_t> highest;  // Of the commits up to each.
+        // highest[i] is the highest offset among the commits 0 to i.
+        std::vector<std::int64_t> highest;
         for (const GroupCommit& each : of_group.commits) {
             highest.push_back(highest.empty() ? each.offset
                                               : std::max(highest.back(), each.offset));
@@ -222,7 +225,7 @@ private:
     const Logs& logs_;
     const History& history_;
     HistoryFindings& findings_;
-    std::map<std::int64_t, Member> members_;  // By process.
+    std::map<std::int64_t, Member> members_;  // Keyed by process.
     std::map<std::pair<std::uint32_t, KeyId>, GroupKey> keys_;
     std::vector<Unknown> unknown_;
 };

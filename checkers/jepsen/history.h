@@ -16,12 +16,12 @@
 
 namespace assize::checkers {
 
-/// Numbers things in the order in which they are first seen: 0, 1, 2, ... A hash table that is
-/// never walked, so that the order of its slots shows nowhere.
+/// Assigns the ids 0, 1, 2, ... to values in the order in which the values are first seen. The hash
+/// table is never iterated, so the order of its slots cannot affect any result.
 template <class Thing, class Hash>
 class DenseIds {
 public:
-    /// The number of what equals `thing`, which is a new one if there is none yet.
+    /// Returns the id of `thing`. Assigns a new id if no equal value has been seen before.
     template <class Like>
     std::uint32_t id_of(const Like& thing) {
         if ((things_.size() + 1) * 2 > slots_.size()) grow();
@@ -54,37 +54,40 @@ private:
     }
 
     std::vector<Thing> things_;
-    std::vector<std::uint32_t> slots_;  // A power of two, at most half full.
+    /// The size is a power of two, and at most half of the slots are used.
+    std::vector<std::uint32_t> slots_;
 };
 
-/// One topic-partition, as the history calls it.
+/// Identifies a topic-partition. Jepsen's histories call a topic-partition a "key".
 using KeyId = sim::Id<struct KeyIdTag, std::uint32_t>;
-/// One value of one key: what is sent once and polled by many.
+/// Identifies a message, which is one value of one key. A message is sent once and can be polled
+/// many times.
 using MessageId = sim::Id<struct MessageIdTag, std::uint32_t>;
-/// One operation, in the order in which they ended.
+/// Identifies an operation. Operations are numbered in the order in which they ended.
 using OpId = sim::Id<struct OpIdTag, std::uint32_t>;
 
-/// A number or a text, as in the file. Texts, keywords and symbols are one kind.
+/// A number or a string from the file. Keywords and symbols are treated as strings.
 using Value = std::variant<std::int64_t, std::string_view>;
 std::string to_string(const Value& value);
 
-/// How an operation ended: surely done, surely not done, or nobody knows.
+/// The outcome of an operation: it definitely happened (kOk), it definitely did not happen (kFail),
+/// or the outcome is unknown (kInfo).
 enum class Outcome : std::uint8_t { kOk, kFail, kInfo };
 ENUM_NAMES(Outcome);
 
-/// What was asked for. Operations of other kinds are skipped by the readers.
+/// The kind of an operation. Operations of other kinds are skipped when the file is read.
 enum class OpKind : std::uint8_t { kSend, kPoll, kTxn, kAssign, kSubscribe, kCommit };
 ENUM_NAMES(OpKind);
-/// Whether an operation of that kind may send or poll messages.
+/// Returns true if an operation of this kind can send or poll messages.
 constexpr bool moves_messages(OpKind kind) {
     return kind == OpKind::kSend || kind == OpKind::kPoll || kind == OpKind::kTxn;
 }
 
-/// A message that an operation tried to send, and its offset, if the history has it.
+/// A message that an operation tried to send. Includes the offset if the history records it.
 class Sent {
 public:
     explicit Sent(MessageId message_sent) : message(message_sent) {}
-    /// Requires: `offset` >= 0.
+    /// Requires: `offset` must not be negative.
     Sent(MessageId message_sent, std::int64_t offset) : message(message_sent), offset_(offset) {}
 
     std::optional<std::int64_t> offset() const {
@@ -94,37 +97,42 @@ public:
     MessageId message;
 
 private:
-    static constexpr std::int64_t kUntold = -1;  // An optional would double the memory.
+    /// Means that the offset is unknown. A std::optional would need twice as much memory.
+    static constexpr std::int64_t kUntold = -1;
 
     std::int64_t offset_ = kUntold;
 };
 
-/// A message that a poll returned, and from where.
+/// A message that a poll returned, and its offset.
 struct Polled {
     MessageId message;
     std::int64_t offset;
 };
 
-/// An offset that was to be committed for a consumer group: of the next message to read.
+/// An offset that a consumer tried to commit for its group. It is the offset of the next message to
+/// read.
 struct Committed {
     KeyId key;
     std::int64_t offset;
 };
 
-/// The operations of clients: send, poll, txn, assign, subscribe and commit, each with its
-/// invocation and its result. A process does one operation at a time.
-/// Memory: some 70 bytes an operation and 16 a message sent or polled; names are kept once.
+/// The operations of the clients: send, poll, txn, assign, subscribe and commit. Each operation has
+/// an invocation and a result. A process executes one operation at a time.
+/// Memory: An operation takes about 70 bytes, and each sent or polled message takes 16 bytes. Each
+/// name is stored only once.
 class History {
 public:
     struct Operation {
-        std::int64_t index;                // Of the op map that ended it, as in the file.
+        std::int64_t index;  // The index that the file gives to the entry that ended the operation.
         std::optional<std::int64_t> time;  // In nanoseconds, as in the file.
         std::int64_t process;
-        std::uint32_t invoked;   // Where in the order of all op maps it began ...
-        std::uint32_t finished;  // ... and ended: kNever for what never did.
-        Outcome outcome;         // kInfo for what never ended.
+        std::uint32_t invoked;  // The position of the invocation among all entries of the file.
+        /// The position of the result among all entries, or kNever if the operation never ended.
+        std::uint32_t finished;
+        Outcome outcome;  // kInfo if the operation never ended.
         OpKind kind;
-        /// Its part of each array ends where the part of the next operation begins. Set by add().
+        /// The indexes at which this operation's elements start in the arrays of History. The
+        /// elements end where the elements of the next operation start. add() sets these fields.
         std::uint32_t first_sent = 0;
         std::uint32_t first_polled = 0;
         std::uint32_t first_key = 0;
@@ -135,8 +143,8 @@ public:
     static constexpr std::uint32_t kNoGroup = UINT32_MAX;
     static constexpr std::uint32_t kNever = UINT32_MAX;
 
-    /// Whether the file says when operations were invoked. Without that, nothing is known of real
-    /// time, and `invoked` equals `finished`.
+    /// Returns true if the file records when operations were invoked. Otherwise, the real-time
+    /// order is unknown, and `invoked` equals `finished`.
     bool has_invocations() const { return has_invocations_; }
 
     std::size_t size() const { return operations_.size(); }
@@ -145,7 +153,8 @@ public:
 
     std::span<const Sent> sent_by(OpId id) const;
     std::span<const Polled> polled_by(OpId id) const;
-    /// Of assign and subscribe: the keys chosen. Of others: the keys rebalanced meanwhile.
+    /// For assign and subscribe, returns the requested keys. For other operations, returns the keys
+    /// that were rebalanced during the operation.
     std::span<const KeyId> keys_of(OpId id) const;
 
     /// Returns the offsets of a commit.
@@ -154,12 +163,13 @@ public:
     std::size_t keys() const { return keys_.size(); }
     std::size_t messages() const { return messages_.size(); }
     KeyId key_of(MessageId message) const { return messages_[message.value()].key; }
-    /// As the file writes them: a number when it reads as one.
+    /// Return a key or a value as it is written in the file. The result is a number if the text is
+    /// a number.
     Value name_of(KeyId key) const;
     Value value_of(MessageId message) const;
     const std::string& group_name(std::uint32_t group) const { return texts_[group]; }
 
-    // Filling. Only the readers do that.
+    // The following functions build the history. Only the code that reads a file calls them.
 
     KeyId key_named(std::string_view name);
     MessageId message(KeyId key, std::int64_t value);
@@ -172,7 +182,8 @@ public:
 private:
     struct Message {
         KeyId key;
-        std::int64_t code;  // An integer shifted left, or the number of a text and a one.
+        /// For an integer value, 2 * value. For a string, 2 * (its id in `texts_`) + 1.
+        std::int64_t code;
         bool operator==(const Message&) const = default;
     };
     struct MessageHash {

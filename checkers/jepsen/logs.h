@@ -11,14 +11,18 @@
 
 namespace assize::checkers {
 
-/// What a history shows of the logs: for each key which messages lie at which offsets, and for each
-/// message who sent it and whether it was surely polled. The input of the anomaly checks.
+/// The partition logs as reconstructed from a history. This class is the input of the anomaly
+/// checks. For each key, it stores the message at each offset. For each message, it stores the
+/// sender and whether a successful operation polled the message.
 ///
-/// What any poll returned lies in the log, for polls must be right even in a transaction that
-/// aborts. What was sent lies there when the operation *must have committed*: it ended well, or
-/// nobody knows and one of its values was polled by an operation that did, which proves the whole
-/// of a transaction. A *rank* is the place of an offset among the known ones of its key, from 0:
-/// offsets themselves have holes (control records, compaction).
+/// Every polled message is considered to be in the log, because polls must be correct even in a
+/// transaction that aborts. A sent message is considered to be in the log if its operation *must
+/// have committed*. This is the case if the operation succeeded. It is also the case if the outcome
+/// is unknown but a successful operation polled one of the sent values, because a transaction
+/// commits as a whole.
+///
+/// The *rank* of an offset is its index among the known offsets of its key, starting at 0. We use
+/// ranks because control records and compaction leave gaps between offsets.
 /// Source: jepsen.tests.kafka, version-orders and must-have-committed?.
 class Logs {
 public:
@@ -33,27 +37,30 @@ public:
 
     const History& history() const { return history_; }
 
-    /// The last operation that tried to send it, even one that never ended.
+    /// Returns the last operation that tried to send the message, even if that operation never
+    /// ended.
     std::optional<OpId> writer_of(MessageId message) const;
     bool is_read_by_ok(MessageId message) const { return read_by_ok_[message.value()]; }
     bool must_have_committed(OpId op) const { return committed_[op.value()]; }
 
-    /// All that is known to lie somewhere: by key, by offset, and each only once.
+    /// Returns all known log entries, sorted by key and offset, without repetitions.
     std::span<const Entry> entries() const { return entries_; }
 
-    /// The first and the last rank of a message. None when it is not known to lie anywhere.
+    /// Return the lowest and the highest rank of a message, or std::nullopt if no offset is known
+    /// for the message.
     std::optional<std::uint32_t> first_rank(MessageId message) const;
     std::optional<std::uint32_t> last_rank(MessageId message) const;
     std::size_t ranks(KeyId key) const;
-    /// The message at a rank; one of them where offsets are inconsistent.
-    /// Requires: `rank` < ranks(key).
+    /// Returns the message at a rank. If several messages claim that offset, returns one of them.
+    /// Requires: `rank` must be less than ranks(key).
     MessageId message_at(KeyId key, std::size_t rank) const;
     std::int64_t offset_at(KeyId key, std::size_t rank) const;
 
-    /// Where one poll or one send has its message: at its own offset, when the message lies at
-    /// several. None when nobody knows.
+    /// Returns the rank of a polled message, or std::nullopt if the rank is unknown. If the message
+    /// appears at several offsets, the offset that the poll returned is used.
     std::optional<std::uint32_t> rank_of(const Polled& polled) const;
-    /// None also when another message is taken to lie at its offset.
+    /// Returns the rank of a sent message. Returns std::nullopt if the rank is unknown, or if
+    /// message_at() returns a different message for that rank.
     std::optional<std::uint32_t> rank_of(const Sent& sent) const;
 
 private:
@@ -65,26 +72,28 @@ private:
     static constexpr std::uint32_t kNone = UINT32_MAX;
 
     const History& history_;
-    std::vector<std::uint32_t> writers_;  // By message.
-    std::vector<bool> read_by_ok_;        // By message.
-    std::vector<bool> committed_;         // By operation.
+    std::vector<std::uint32_t> writers_;  // Indexed by message.
+    std::vector<bool> read_by_ok_;        // Indexed by message.
+    std::vector<bool> committed_;         // Indexed by operation.
     std::vector<Entry> entries_;
-    std::vector<std::uint32_t> first_ranks_;    // By message.
-    std::vector<std::uint32_t> last_ranks_;     // By message.
-    std::vector<std::uint32_t> first_at_rank_;  // Entries that begin a rank ...
-    std::vector<std::uint32_t> key_begin_;      // ... and where in those a key begins.
+    std::vector<std::uint32_t> first_ranks_;  // Indexed by message.
+    std::vector<std::uint32_t> last_ranks_;   // Indexed by message.
+    /// For each rank of each key, the index of its first entry in `entries_`.
+    std::vector<std::uint32_t> first_at_rank_;
+    /// For each key, the index of its first rank in `first_at_rank_`.
+    std::vector<std::uint32_t> key_begin_;
 };
 
-/// How many things an anomaly lists at most; what is left out is counted.
+/// The maximum number of items that an anomaly lists. Further items are only counted.
 constexpr std::size_t kMaxListed = 32;
 
-/// "41 of key 3".
+/// Returns a name such as "41 of key 3".
 std::string naming(const History& history, MessageId message);
 
-/// "#12": the operation that ended at index 12.
+/// Returns a name such as "#12", which means the operation that ended at index 12.
 std::string naming(const History& history, OpId op);
 
-/// The messages between two ranks of a key, at most kMaxListed.
+/// Returns the messages between two ranks of a key, but at most kMaxListed messages.
 std::vector<MessageId> between(const Logs& logs, KeyId key, std::uint32_t first,
                                std::uint32_t second);
 

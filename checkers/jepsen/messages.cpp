@@ -1,4 +1,4 @@
-// The anomalies of single messages: their offsets, reads that must not happen, and losses.
+// This file checks for anomalies of single messages: wrong offsets, forbidden reads and losses.
 
 #include <fmt/format.h>
 
@@ -27,7 +27,7 @@ std::vector<bool> polled_by_anybody(const History& history) {
     return polled;
 }
 
-// How far a key was read: the furthest message, and who polled it first.
+// The polled message with the highest rank in a key, and the operation that polled it first.
 struct MaxRead {
     std::uint32_t rank;
     MessageId message;
@@ -58,7 +58,7 @@ struct Unseen {
 void check_inconsistent_offsets(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     const auto entries = logs.entries();
-    std::vector<bool> polled;  // Made when it is first needed.
+    std::vector<bool> polled;  // Computed when it is first needed.
     std::int64_t rank = 0;
     for (std::size_t begin = 0, end = 0; begin < entries.size(); begin = end) {
         const Logs::Entry& first = entries[begin];
@@ -92,7 +92,7 @@ void check_inconsistent_offsets(const Logs& logs, HistoryFindings& findings) {
 
 void check_duplicates(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
-    // Offsets of the few messages that lie at several, in one pass.
+    // Collects, in one pass, the offsets of the few messages that appear at several offsets.
     std::map<MessageId, std::vector<std::int64_t>> offsets;
     for (const Logs::Entry& entry : logs.entries()) {
         if (logs.first_rank(entry.message) == logs.last_rank(entry.message)) continue;
@@ -198,7 +198,7 @@ void check_lost_writes(const Logs& logs, HistoryFindings& findings) {
     const History& history = logs.history();
     const std::vector<std::optional<MaxRead>> reads = max_reads(logs);
     MessageId last(UINT32_MAX);
-    // By key and offset: a message is looked at where it lies last.
+    // The entries are sorted by key and offset. Each message is checked only at its highest offset.
     for (const Logs::Entry& entry : logs.entries()) {
         const auto& max = reads[entry.key.value()];
         const std::uint32_t rank = *logs.last_rank(entry.message);

@@ -12,20 +12,21 @@ namespace assize::checkers {
 
 namespace {
 
-// Where a process is in a key: its last message, where that lies, and which operation moved it.
+// The position of a process in a key: the last message, the rank of that message, and the operation
+// that polled or sent the message.
 struct Position {
     MessageId message;
     std::optional<std::uint32_t> rank;
     OpId op;
 };
 
-// How far the second lies behind the first. Where nobody knows it counts as 1, which is how it
-// should be.
+// Returns the rank of `to` minus the rank of `from`. If a rank is unknown, returns 1, which is the
+// value that causes no anomaly.
 std::int64_t delta(const Position& from, const Position& to) {
     return from.rank && to.rank ? std::int64_t{*to.rank} - std::int64_t{*from.rank} : 1;
 }
 
-// Requires: delta(from, to) != 1.
+// Requires: delta(from, to) must not be 1.
 HistoryAnomaly anomaly_of(const Logs& logs, const Position& from, const Position& to) {
     const History& history = logs.history();
     const std::int64_t distance = delta(from, to);
@@ -52,7 +53,7 @@ HistoryAnomaly anomaly_of(const Logs& logs, const Position& from, const Position
     return anomaly;
 }
 
-// Remembers something per key, and forgets all of it in no time.
+// Stores one value for each key. All values can be cleared in constant time.
 template <class Memory>
 class ByKey {
 public:
@@ -68,7 +69,7 @@ public:
         old.emplace(memory);
     }
     void forget_all() { ++epoch_; }
-    /// Forgets all but these.
+    /// Removes the values of all keys except `keys`.
     void keep(std::span<const KeyId> keys) {
         std::vector<std::pair<KeyId, Memory>> kept;
         for (const KeyId key : keys) {
@@ -145,8 +146,8 @@ public:
             sent_.keep(history.keys_of(op));
             return;
         }
-        // Operations of any outcome must go on where the last that ended well has stopped: after a
-        // failure the client seeks back.
+        // Every poll must continue where the last successful operation stopped, regardless of its
+        // own outcome, because the client seeks back after a failure.
         check_first(op, history.polled_by(op), polled_, AnomalyKind::kNonmonotonicPoll,
                     AnomalyKind::kPollSkip);
         if (outcome == Outcome::kOk) remember(op, history.polled_by(op), polled_);
@@ -188,10 +189,11 @@ private:
     HistoryFindings& findings_;
     ByKey<Position> polled_;
     ByKey<Position> sent_;
-    ByKey<OpId> begun_;  // The keys that this operation has come to.
+    ByKey<OpId> begun_;  // The keys that the current operation has already used.
 };
 
-// The message at a later offset whose send was acknowledged first.
+// A message and the operation that sent it. The search uses this type for the message that was
+// acknowledged first among the messages at higher offsets.
 struct Acknowledged {
     MessageId message;
     OpId writer;
@@ -209,7 +211,7 @@ HistoryAnomaly anomaly_of(const Logs& logs, const Acknowledged& first, const Ack
             .ops = {first.writer, later.writer}};
 }
 
-// Walks one key's log from its end.
+// Scans the log of one key backwards to find append-not-linearizable anomalies.
 class Backwards {
 public:
     Backwards(const Logs& logs, HistoryFindings& findings) : logs_(logs), findings_(findings) {}
@@ -227,7 +229,8 @@ public:
     }
 
 private:
-    // A duplicate counts as the copy that causes no anomaly.
+    // If a message appears at several offsets, only its last copy is compared, because that copy is
+    // the least likely to cause an anomaly.
     void compare(const Logs::Entry& entry, const std::optional<Acknowledged>& behind) {
         const History& history = logs_.history();
         const auto writer = logs_.writer_of(entry.message);

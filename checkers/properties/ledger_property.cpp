@@ -76,7 +76,7 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
     if (location.written == state::kNoNumber) return state::kNoEvent;
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
     const state::Logs::Partition& log = ledger.logs().at(location.partition);
-    // A record can return with a later leader, until it is committed.
+    // Until a record is committed, a later leader can bring the record back.
     sim::EventId elected = state::kNoEvent;
     for (const Leadership& each : log.leaderships()) {
         if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
@@ -84,7 +84,7 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
         elected = each.event;
         if (elected > batch.committed) break;
     }
-    // A leader that was replaced without knowing it writes after the election.
+    // A leader that does not know that it has been replaced can write the batch after the election.
     if (elected != state::kNoEvent) return std::max(elected, batch.written);
     const auto* deletion = log.deletion_of(location.offset);
     return deletion && batch.survives ? deletion->event : state::kNoEvent;
@@ -122,13 +122,13 @@ void count_risks(Findings& findings, const Ledger& ledger) {
     for (const state::SentBatch& batch : ledger.sends().batches()) {
         if (batch.retried == state::kNoEvent) continue;
         retried += 1;
-        // The connection was closed, or the request timed out: the batch may have been written.
+        // These errors mean that the response was lost, so the batch may have been written.
         const std::string& error = ledger.word(batch.retry_error);
         if (error == "NETWORK_EXCEPTION" || error == "REQUEST_TIMED_OUT") lost += 1;
     }
     std::int64_t elections = 0;
     for (const auto& partition : ledger.logs().partitions()) {
-        // The first leader replaced no other.
+        // The first leader is not counted, because it did not replace another leader.
         const auto count = static_cast<std::int64_t>(partition.leaderships().size());
         elections += count > 0 ? count - 1 : 0;
     }

@@ -14,112 +14,136 @@ namespace assize::checkers {
 
 class GroupDelivery;
 
-// --- The properties that are decided by a search of the ledger, and need no events of their own.
+// --- These guarantees are checked by searching the ledger, which is the history of all sends,
+// appends and deliveries. The checks do not handle events themselves.
 
-/// delivery.at-least-once: each acknowledged send is delivered to the final read, and to each
-/// consumer that runs at the end, from its first position on. Records that were deleted by
-/// retention or on request do not count. A consumer group processes each record from its first
-/// position on. Source: C3 and C7.
+/// Checks delivery.at-least-once: the final read must receive each acknowledged send. Each consumer
+/// that is running at the end must also receive each acknowledged send from its first position
+/// onwards. A consumer group must process each record from its first position onwards. Records that
+/// were deleted by retention or on request are excluded.
+/// Source: the invariants `acknowledged_is_delivered` and `processing_follows_commits`.
 Findings check_at_least_once(const RunState& run, const GroupDelivery& groups);
 
-/// delivery.at-most-once: no send is in the log at two offsets, and no reader gets one twice.
-/// Truncated copies, such as those of a replaced leader, only count if one reader got both.
-/// A consumer group processes no record twice. Source: P6, C5 and C7.
+/// Checks delivery.at-most-once: a send must not be in the log at two offsets, a reader must not
+/// receive a send twice, and a consumer group must not process a record twice. A truncated copy,
+/// for example on a replaced leader, counts only if one reader received both copies.
+/// Source: the invariants `written_at_most_once`, `delivered_at_most_once` and
+/// `processing_follows_commits`.
 Findings check_at_most_once(const RunState& run, const GroupDelivery& groups);
 
-/// delivery.exactly-once: at least once and at most once. A pipeline has exactly one committed
-/// result for each input, which follows from all inputs before it (T12). The exposure is the
-/// balance of the ledger: each send and each offset is counted in exactly one row.
+/// Checks delivery.exactly-once, which combines at-least-once and at-most-once. In addition, a
+/// pipeline must have exactly one committed result for each input, and the result must be
+/// consistent with all earlier inputs (`one_output_per_input`). The returned `exposure` counts
+/// sends and offsets by outcome. Each send and each offset is counted exactly once.
 Findings check_exactly_once(const RunState& run, const GroupDelivery& groups);
 
-/// group.orderly-handover: if a member gives a partition back in order, and none of its commits for
-/// the records fails or goes unanswered, the next owner repeats nothing that it has processed.
-/// Vacuous if no member that had processed records gave a partition back.
+/// Checks group.orderly-handover: the next owner of a partition must not repeat any record that the
+/// previous owner has processed. This applies if the previous owner gave up the partition normally,
+/// and none of its commits for the records failed or remained without a response. The guarantee is
+/// not exercised unless a member gave up a partition after processing records.
 /// Source: Kafka, ConsumerRebalanceListener.onPartitionsRevoked; enable.auto.commit.
 Findings check_orderly_handover(const RunState& run, const GroupDelivery& groups);
 
-/// atomicity.transaction: all records and offsets of a transaction are committed, or none of them,
-/// and the result that the producer got is correct. Partitions without a marker do not count yet.
-/// Vacuous without transactions. Source: T5 and T6.
+/// Checks atomicity.transaction: either all records and offsets of a transaction are committed, or
+/// none of them is. The result that the producer received must also be correct. Partitions that
+/// have no marker yet are ignored. The guarantee is not exercised if the run has no transactions.
+/// Source: the invariants `markers_agree` and `atomic_transactions`.
 Findings check_atomicity(const RunState& run);
 
-/// isolation.read-committed: a consumer with isolation.level=read_committed gets no record of an
-/// aborted or open transaction, and none above the last stable offset, which is the start of the
-/// first transaction without a committed marker. Other consumers are checked as well, but without a
-/// promise. Vacuous without transactions. Source: T7 and T8.
+/// Checks isolation.read-committed: a consumer with isolation.level=read_committed must not receive
+/// records of aborted or open transactions, or records beyond the last stable offset. The last
+/// stable offset is the start of the first transaction that has no committed marker.
+///
+/// Other consumers are also checked, although Kafka does not give them this guarantee. The
+/// guarantee is not exercised if the run has no transactions.
+/// Source: the invariants `reads_only_committed` and `valid_last_stable_offset`.
 Findings check_read_committed(const RunState& run);
 
-/// delivery.no-phantom: each delivered record was sent, with the same key and to the same
-/// partition. Records that were certainly not written according to their producer are in no log.
-/// Source: C1, and docs/kafka/rules.md#what-an-error-says-about-a-record.
+/// Checks delivery.no-phantom: each delivered record must have been sent with the same key and to
+/// the same partition. A record must not be in any log if its producer reported that the record was
+/// definitely not written.
+/// Source: the invariant `only_sent_is_delivered`;
+/// docs/kafka/rules.md#what-an-error-says-about-a-record.
 Findings check_no_phantom(const RunState& run);
 
-/// order.no-skip: a reader does not skip existing records while it reads from one to the next. A
-/// record exists if another reader got it or a leader committed it. Control records and records
-/// that were deleted by then may be skipped. Source: C4; the gaps are proved by the ledger.
+/// Checks order.no-skip: a reader must not skip an existing record between two consecutive
+/// deliveries. A record exists if another reader received it or a leader committed it. A reader may
+/// skip control records and records that have already been deleted. The ledger shows what each gap
+/// contained.
+/// Source: the invariant `read_in_offset_order`.
 Findings check_no_skip(const RunState& run);
 
-/// order.offset-stable: an offset of a partition always has the same record, for all readers, and
-/// for the producer that got the offset in a response. A topic that is created again starts from
-/// the beginning. Source: C2.
+/// Checks order.offset-stable: all readers must always see the same record at a given offset of a
+/// partition. That record must also be the record for which a producer received this offset. If a
+/// topic is created again, its offsets are checked separately.
+/// Source: the invariant `one_record_per_offset`.
 Findings check_offset_stable(const RunState& run);
 
-/// order.partition: each reader gets the records of a partition with increasing offsets, and none
-/// below its first position, until the partition is assigned again or its position is changed (by a
-/// seek, auto.offset.reset, or a truncation that it detected). order.offset-stable
-/// checks that all readers get the same record at an offset. Together, both guarantee the same
-/// order for all readers. Source: C4.
+/// Checks order.partition: each reader must receive the records of a partition with increasing
+/// offsets, and must not receive a record below its first position. The check restarts when the
+/// partition is assigned again, or when the position changes because of a seek, auto.offset.reset
+/// or a detected truncation. Together with order.offset-stable, this ensures that all readers see
+/// the same order.
+/// Source: the invariant `read_in_offset_order`.
 Findings check_partition_order(const RunState& run);
 
-/// order.producer: the records that one incarnation of a producer sends to a partition are there in
-/// the order of their sends. Source: P7 and C6.
+/// Checks order.producer: the records that a producer sends to a partition must appear in the order
+/// in which they were sent. Each incarnation (the time between two restarts) of a producer is
+/// checked separately.
+/// Source: the invariants `written_in_order` and `delivered_in_order`.
 Findings check_producer_order(const RunState& run);
 
-/// group.commit-monotonic: coordinators only accept commits of the current generation (G3), and a
-/// committed offset only decreases if the position of the consumer did (by a seek, a reset, or a
-/// truncated log), or if it was committed from outside of the group.
+/// Checks group.commit-monotonic: coordinators must accept commits only from the current generation
+/// (`only_current_members_commit`). A committed offset may decrease in only two cases. Either the
+/// consumer's position decreased because of a seek, a reset or a truncation, or a client outside
+/// the group committed the offset.
 Findings check_commit_monotonic(const RunState& run);
 
-// --- Questions about the ledger.
+// --- Queries on the ledger.
 
-/// Returns true if any record was written or delivered. Otherwise nothing was tested.
+/// Returns true if any record was written or delivered. Otherwise, the run has tested nothing.
 bool saw_records(const state::Ledger& ledger);
 
 /// Returns true if a reader has isolation.level=read_committed.
 bool reads_committed(const RunState& run, const state::Ledger& ledger,
                      const state::ReadSpan& read_span);
 
-/// Returns the scope of a transaction; an empty one for kNoNumber.
+/// Returns the scope of a transaction. Returns an empty scope if `transaction` is kNoNumber.
 Scope scope_of_transaction(const state::Ledger& ledger, std::uint32_t transaction);
-/// Returns the event by which the outcome of a transaction is final: the end of the next committed
-/// one with its transactional id, whose markers close all that is still open.
+/// Returns the event after which the outcome of a transaction cannot change. This event is the end
+/// of the next committed transaction with the same transactional id, because its markers close
+/// everything that is still open. Returns the last event of the run if there is no such
+/// transaction.
 sim::EventId settled_by(std::uint32_t transaction, const RunState& run);
-/// Returns the scope of a record: its place, its producer and its transaction. `send` may be
-/// unknown.
+/// Returns the scope of a record, which consists of its location, its producer and its transaction.
+/// `send` may be unknown.
 Scope scope_of(const state::Ledger& ledger, state::SendRef send,
                const state::RecordLocation& location);
-/// Returns the name of the producer of a send; empty if that is unknown.
+/// Returns the name of the producer of a send, or an empty string if the send is unknown.
 std::string producer_of(const state::Ledger& ledger, state::SendRef send);
-/// Returns what is known of a send at an offset.
+/// Returns the ledger's information about the copy of a send at the given offset.
 state::RecordLocation location_of(const state::Ledger& ledger, state::SendRef send,
                                   std::uint32_t partition, std::int64_t offset);
-/// Returns the append of a record at a place, or its delivery if the append is unknown.
+/// Returns the event that appended the record at `location`. If the append is unknown, returns the
+/// event that delivered the record.
 sim::EventId appearance_of(const state::Ledger& ledger, const state::RecordLocation& location);
-/// Returns the send that has a result of a worker. It is unknown if there is no such send.
+/// Returns the send with which a pipeline worker wrote the result `made`. Returns an unknown
+/// SendRef if there is no such send.
 state::SendRef result_of(const state::Ledger& ledger, const state::ReadSpan& read_span,
                          const state::Transformation& made);
-/// Returns the event that removed a record from its place: the election of a leader without it, or
-/// a deletion. kNoEvent if that is unknown.
+/// Returns the event that removed a record from `location`. This event is either a deletion or the
+/// election of a leader that did not have the record. Returns kNoEvent if the event is unknown.
 sim::EventId removal_of(const state::Ledger& ledger, const state::RecordLocation& location);
 
-/// Returns the last event that changed what readers get of a send: its append, its removal, or the
-/// marker of its transaction. kNoEvent if there was none.
+/// Returns the last event that changed whether readers can receive a send. This event is the
+/// append, the removal, or the transaction marker. Returns kNoEvent if there was no such event.
 sim::EventId last_change_of(state::SendRef send, const RunState& run);
 
-/// Returns the leader epoch of a written batch, or nothing for kNoNumber.
+/// Returns the leader epoch of a written batch, or std::nullopt if `written` is kNoNumber.
 std::optional<std::int32_t> epoch_of(const state::Ledger& ledger, std::uint32_t written);
 
-/// Adds the exposure to risks: "sends", "batches_retried", "answers_lost", "elections".
+/// Adds counters that show how much the run tested the guarantee: "sends", "batches_retried",
+/// "answers_lost" and "elections".
 void count_risks(Findings& findings, const state::Ledger& ledger);
 
 }  // namespace assize::checkers

@@ -9,8 +9,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the last change before the election that shrank the ISR. An election that removes the
-/// old leader from the ISR is a separate step.
+/// Returns the last ISR change before `until`, if that change shrank the ISR. Elections are
+/// ignored, because an election is a separate step of the witness.
 std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim::EventId until) {
     const PartitionEvents::IsrChange* last = nullptr;
     for (const auto& change : of_partition.isr_changes) {
@@ -23,7 +23,8 @@ std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim
                                                 fmt::join(numbers_of_brokers(last->now), " "))};
 }
 
-/// Returns the election that may have lost the record: the first later leader without it.
+/// Returns the election that may have lost the record. This is the first election after the append
+/// whose new leader did not have the record.
 const Leadership* fatal_lead(const PartitionEvents& of_partition, const LostRecord& lost,
                              const RunState& run) {
     const auto& losses = run.losses().losses();
@@ -40,7 +41,8 @@ const Leadership* fatal_lead(const PartitionEvents& of_partition, const LostReco
     return nullptr;
 }
 
-/// Returns the first truncation of the record after its append. Prefers the leader that wrote it.
+/// Returns a truncation that removed the record after its append. The truncation on the broker that
+/// wrote the record is preferred. Otherwise, the first truncation is returned.
 const PartitionEvents::Drop* drop_of(const PartitionEvents& of_partition, const LostRecord& lost) {
     const sim::EventId since = lost.append ? lost.append->event : lost.acked_at;
     const PartitionEvents::Drop* first = nullptr;
@@ -83,13 +85,14 @@ std::string words_of(sim::Death death) {
     return "stopped: " + how;
 }
 
-/// Without the facts of logs: the end of the broker that answered, and the next other leader.
+/// Builds the witness for a run that has no events from the brokers' logs. The witness shows when
+/// the acknowledging broker stopped, and when another broker became the leader.
 std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const RunState& run) {
     const PartitionEvents& of_partition = run.partition_history().events_of(lost.partition);
     const auto& elections = of_partition.elections;
     auto next =
         std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Election::event);
-    // A leader that was replaced may still answer.
+    // A leader can still send responses after it has been replaced.
     const bool was_replaced = next != elections.begin() && lost.acked_by >= 0 &&
                               std::prev(next)->leader.value() != lost.acked_by;
     if (was_replaced) --next;
@@ -132,7 +135,8 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
     }
     steps.push_back({lost.acked_at, std::string(kThePromise)});
     if (lost.append) {
-        // Finds the end of the leader that had the record, before the next election.
+        // Finds the event at which the leader that wrote the record stopped, before the next
+        // election.
         const std::string leader = run.setup().node_name(lost.append->broker.value());
         const auto& deaths = run.processes().find(leader).deaths;
         const auto next =

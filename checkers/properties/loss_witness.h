@@ -18,18 +18,19 @@ struct LostRecord {
     std::int64_t offset;
     std::optional<PartitionEvents::Append> append;  // The append that was acknowledged, if known.
     sim::EventId acked_at;
-    sim::EventId missed_at;      // The event that shows the loss.
-    std::int32_t acked_by = -1;  // The broker that answered, if known.
+    sim::EventId missed_at;  // The event that shows the loss.
+    /// The broker that sent the acknowledgement, or -1 if it is unknown.
+    std::int32_t acked_by = -1;
 };
 
-/// Returns the events that led to the loss, at most seven: the ISR, the append, the
-/// acknowledgement, the crash of the leader, the election of a leader without the record, its
-/// truncation, and the read that misses it.
+/// Returns up to seven events that led to the loss. The events can be the shrinking of the ISR, the
+/// append, the acknowledgement, the crash of the leader, the election of a leader without the
+/// record, the truncation of the record, and the read that did not find the record.
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
 
                                          const RunState& run);
 
-/// Formats a point in virtual time: "2192.880 ms".
+/// Formats a virtual time, for example as "2192.880 ms".
 std::string in_ms(sim::Instant at);
 
 }  // namespace assize::checkers

@@ -14,29 +14,36 @@
 
 namespace assize::checkers {
 
-/// Gets the violations of a search, one by one.
+/// A callback that receives the violations of a search one at a time.
 using ViolationSink = std::function<void(const Violation&)>;
 
-/// The result of a checker. It does not depend on the contract or on caveats.
+/// The result of a checker. The result does not depend on which guarantees Kafka gives for the
+/// configuration, or on caveats.
 struct Findings {
     Property property;
-    bool was_tested = false;  // Something in the run could have violated the property.
+    bool was_tested = false;  // True if something in the run could have violated the guarantee.
     std::map<std::string, std::int64_t> exposure = {};
-    std::vector<Violation> violations = {};  // Of equal ones, the first is reported.
-    /// Violations that the run neither shows nor rules out.
+    /// If several violations are equally serious, the first violation is reported.
+    std::vector<Violation> violations = {};
+    /// Possible violations that the run can neither prove nor rule out.
     std::vector<Violation> doubts = {};
-    /// True if a doubt about a promise matters more than a violation of none.
+    /// If true, a doubt about a guarantee that Kafka gives is reported in preference to a violation
+    /// that Kafka allows.
     bool reports_doubts_first = false;
-    /// The part of a cluster that the property is about, if the run has none: "an authorizer".
+    /// Names the component that the guarantee is about, such as "an authorizer", if the run does
+    /// not have that component. Otherwise empty.
     std::string_view lacks = {};
-    /// The searches that found more than the kKept violations that they added to `violations`.
+    /// The searches that found more than kKept violations. Only the first kKept violations of each
+    /// search are stored in `violations`.
     std::vector<std::function<void(const ViolationSink&)>> long_searches = {};
 
     static constexpr std::int64_t kKept = 1000;
 
-    /// Calls search(sink), adds its violations and returns its result. A million lost records must
-    /// not take a gigabyte, so the search is repeated for those that are not kept.
-    /// Requires: it finds the same each time, and all that it refers to outlives this.
+    /// Calls search(sink), adds the violations that the search finds, and returns the result of the
+    /// search. To save memory, only the first kKept violations are stored. for_each_violation()
+    /// repeats the search to find the remaining violations.
+    /// Requires: The search must find the same violations each time. Everything that the search
+    /// refers to must outlive this object.
     template <class Search>
     auto add_search(Search search) {
         std::int64_t found = 0;
@@ -45,7 +52,7 @@ struct Findings {
             if (found++ == kKept) long_searches.emplace_back(search);
         }));
     }
-    /// Visits all violations, also those that are not kept.
+    /// Visits all violations, including the violations that add_search() did not store.
     void for_each_violation(const ViolationSink& visit) const {
         for (const Violation& each : violations) visit(each);
         for (const auto& search : long_searches) {
@@ -58,19 +65,20 @@ struct Findings {
     }
 };
 
-/// Called at once when a property is violated, while the run goes on.
+/// A callback that is called during the run, as soon as a guarantee is violated.
 using Alarm = std::function<void(Property property, const Violation& violation)>;
 
-/// The earliest time at which a checker can answer without a false accusation.
+/// The earliest time at which a checker can give a result without false positives.
 enum class Answers : std::uint8_t {
-    kAtOnce,        // Between any two events, in a time that does not grow with the records.
-    kAfterSearch,   // Between any two events, after a search of all records.
-    kOnlyAtTheEnd,  // It needs the healed cluster or the final read.
+    kAtOnce,       // Between any two events. The cost does not grow with the number of records.
+    kAfterSearch,  // Between any two events, but the checker must search all records.
+    /// Only at the end, because the checker needs the recovered cluster or the final read.
+    kOnlyAtTheEnd,
 };
 
-/// Checks one property, and answers at the end of the run. A checker that checks facts while the
-/// run goes on has a function `on_event` (router.h). When it is called, the RunState has seen the
-/// event already. Memory and time are linear in the facts.
+/// Checks one guarantee and returns the result at the end of the run. To receive events during the
+/// run, a checker defines the function `on_event` (see router.h). The RunState receives each event
+/// before the checker does. Memory and time are linear in the number of events.
 class PropertyChecker {
 public:
     PropertyChecker() = default;
@@ -78,18 +86,20 @@ public:
     PropertyChecker(const PropertyChecker&) = delete;
     PropertyChecker& operator=(const PropertyChecker&) = delete;
 
-    /// Called once after the last event, and before it as often as answers() permits. Those calls
-    /// change nothing, and the ledger is provisional.
+    /// Returns the result of the check. Called once after the last event, and also earlier if
+    /// answers() permits it. An earlier call must not change any state, and sees a provisional
+    /// ledger.
     virtual Findings finish(const RunState& run) = 0;
     virtual Answers answers() const { return Answers::kOnlyAtTheEnd; }
 
-    /// Returns true if the property needs something that may still happen: the run should go on.
+    /// Returns true if the run should continue, because the guarantee requires something that can
+    /// still happen.
     virtual bool is_pending(const RunState&) const { return false; }
 
     void set_alarm(Alarm alarm) { alarm_ = std::move(alarm); }
 
 protected:
-    /// Reports a violation before the end of the run. finish() must return it, too.
+    /// Reports a violation before the end of the run. finish() must also return this violation.
     void raise(Property property, const Violation& violation) const {
         if (alarm_) alarm_(property, violation);
     }

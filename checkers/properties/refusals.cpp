@@ -46,7 +46,7 @@ std::string unreachable_address(std::int32_t broker, const RunConfig& setup) {
         return "," + list + ",";
     };
     const std::string advertised = value_of("advertised.listeners");
-    // Clients bootstrap at port 9092, and get the addresses for the listener of that port.
+    // Clients bootstrap on port 9092, so they receive the addresses of the listener on that port.
     const std::string listeners = value_of("listeners");
     std::string prefix = "://";
     if (const std::size_t port = listeners.find(":9092,"); port != listeners.npos) {

@@ -14,7 +14,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Rewrites one clause of HealingEnded::lacks without its sets of brokers, such as "{1 2}".
+/// Rewrites one clause of HealingEnded::lacks for users, without sets of broker ids such as "{1
+/// 2}".
 std::string lack_in_words(std::string clause, const RunConfig& setup) {
     if (clause.ends_with(" is running"))
         return clause.substr(0, clause.find(' ')) + " is fenced or not registered";
@@ -31,8 +32,8 @@ std::string lack_in_words(std::string clause, const RunConfig& setup) {
     return fmt::format("{}missing {}", clause.substr(0, isr), fmt::join(missing, " and "));
 }
 
-/// Returns the first and the last clause of HealingEnded::lacks, which lists brokers first and
-/// partitions last, and the number of the other clauses.
+/// Summarizes HealingEnded::lacks, which lists brokers first and partitions last. The summary
+/// contains the first clause, the last clause, and the number of other clauses.
 std::string lacks_in_words(const std::string& lacks, const RunConfig& setup) {
     if (lacks.empty()) return "the cluster is not healthy";
     std::vector<std::size_t> starts{0};
@@ -54,7 +55,7 @@ std::string lacks_in_words(const std::string& lacks, const RunConfig& setup) {
 
 namespace {
 
-/// Returns true if a setting of a topic is on, be it only by the defaults of one node.
+/// Returns true if a topic setting is enabled, even if only one node's defaults enable it.
 bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSetup::*setting) {
     const auto is_on = [&](const TopicSetup* found) { return found && found->*setting; };
     return is_on(setup.topic(topic)) ||
@@ -81,7 +82,8 @@ void RunState::on_event(const Events& event) {
                               config->value.value_or("").find("compact") != std::string::npos;
         if (compacts) compacted_topics_.emplace(topic);
         if (config->key.ends_with("delete.retention.ms") && config->value) {
-            // Longer times than the default are of no interest, and may overflow.
+            // We cap the value at the default, because longer times do not matter here and could
+            // overflow.
             const std::int64_t ms = std::min(std::atoll(config->value->c_str()), 86'400'000LL);
             delete_retentions_.emplace(topic, sim::Duration::milliseconds(ms));
         }
@@ -151,7 +153,8 @@ bool RunState::may_elect_uncleanly(std::string_view partition) const {
 bool RunState::may_compact(std::string_view partition) const {
     const std::string_view topic = topic_of(partition);
     if (is_on_anywhere(setup_, topic, &TopicSetup::compacts)) return true;
-    // Internal topics hold the latest state of groups and transactions.
+    // Internal topics are compacted, because they keep only the latest state of groups and
+    // transactions.
     return topic.starts_with("__") || compacted_topics_.contains(topic) ||
            compacted_topics_.contains("");
 }

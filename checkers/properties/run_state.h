@@ -26,13 +26,15 @@
 
 namespace assize::checkers {
 
-/// The phases of a run after its faults. An event that has not happened yet is none.
+/// The phases of a run that follow the faults. An event field is empty until its event has
+/// happened.
 struct Healing {
     std::optional<sim::EventId> began = std::nullopt;
     sim::Instant began_at = sim::Instant::origin();
     std::optional<sim::EventId> ended = std::nullopt;
     sim::Instant ended_at = sim::Instant::origin();
-    std::string lacks = {};  // The parts of the cluster that had not recovered by then, if any.
+    /// Describes the parts of the cluster that had not recovered when healing ended, if any.
+    std::string lacks = {};
     std::optional<sim::EventId> final_check_began = std::nullopt;
     sim::Instant final_check_began_at = sim::Instant::origin();
     std::optional<sim::EventId> consumers_awaited = std::nullopt;
@@ -41,19 +43,21 @@ struct Healing {
     bool has_failed() const { return !lacks.empty(); }
 };
 
-/// The configuration of a run and its state so far, for all checkers. It decides nothing.
+/// The configuration and the current state of a run, shared by all checkers. This class does not
+/// check anything itself.
 class RunState {
 public:
     using Events = EventOfAll<OffsetsTopic::Events, RefusedProducers::Events, Paces::Events,
                               EventOf<model::PhaseBegan, model::HealingEnded,
                                       model::ConsumersAwaited, model::ConfigChanged>>;
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     RunState(const RunConfig& setup, const sim::Trace& trace, const RunClock& clock,
              const WhiteBox& white_box, const state::Ledger& ledger)
         : setup_(setup), trace_(trace), clock_(clock), white_box_(white_box), ledger_(ledger) {}
 
-    /// Adds this and the parts that have their own facts.
+    /// Registers this object with the router, together with the members that subscribe to events
+    /// themselves.
     void add_to(Router& router) {
         router.add(*this);
         router.add(security_);
@@ -77,14 +81,14 @@ public:
     const Healing& healing() const { return healing_; }
     sim::EventId last_event() const { return clock_.last_event(); }
 
-    /// Returns the partitions of all topics, also of the internal ones: "orders-0".
+    /// Returns the names of all partitions, such as "orders-0". Internal topics are included.
     std::vector<std::string> partitions() const;
-    /// Returns the partition of __consumer_offsets with the state of a group. Empty if there is
-    /// none.
+    /// Returns the partition of __consumer_offsets that stores the state of a group. Returns an
+    /// empty string if there is no such partition.
     std::string offsets_partition_of(std::string_view group) const {
         return offsets_topic_.partition_of(group);
     }
-    /// Returns the same in __transaction_state.
+    /// Returns the partition of __transaction_state that stores the state of a transactional id.
     std::string state_partition_of(std::string_view transactional_id) const {
         return transactions_topic_.partition_of(transactional_id);
     }
@@ -92,29 +96,30 @@ public:
     bool is_running(std::int32_t node) const {
         return processes().is_running(setup_.node_name(node));
     }
-    /// Returns the processes that vote on the metadata: controllers, or the servers of ZooKeeper.
+    /// Returns the processes that vote on the metadata. These are the controllers or the ZooKeeper
+    /// servers.
     std::vector<std::string> voters() const;
-    /// Returns true if most of them run.
+    /// Returns true if a majority of the voters is running.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;
-    /// Returns true if an event came after the begin of the final check, which need not see its
-    /// effects. Only pipelines that are stuck still write then.
+    /// Returns true if the event happened after the final check started. The final check may miss
+    /// the effects of such an event. Only stuck pipelines are still writing at that time.
     bool is_too_late_to_check(sim::EventId event) const {
         return healing_.final_check_began && event > *healing_.final_check_began;
     }
 
-    /// Whether unclean.leader.election.enable was on for the topic of "orders-0" at any time.
+    /// Returns true if unclean.leader.election.enable was ever enabled for the partition's topic.
     bool may_elect_uncleanly(std::string_view partition) const;
-    /// Whether cleanup.policy contained "compact" for the topic of "orders-0" at any time: then a
-    /// record may go when a later one has its key.
+    /// Returns true if cleanup.policy ever contained "compact" for the partition's topic. A record
+    /// can then be removed if a later record has the same key.
     bool may_compact(std::string_view partition) const;
-    /// Returns the lowest delete.retention.ms that the topic of "orders-0" had at any time.
+    /// Returns the lowest delete.retention.ms that the partition's topic ever had.
     sim::Duration delete_retention(std::string_view partition) const;
-    /// Returns the offset below which the records of a partition may be gone, since they were due
-    /// for deletion by retention, or a client asked for it (DeleteRecords). 0 if there are none.
+    /// Returns the offset below which the records of a partition were legitimately deleted, either
+    /// by retention or by DeleteRecords. Returns 0 if there was no such deletion.
     std::int64_t deleted_below(std::string_view partition) const;
-    /// Returns the deletion that removed a record: one that was due, if there is one, else one that
-    /// came early. Returns null if none did.
+    /// Returns the deletion that removed a record, or null if the record was not deleted. A
+    /// legitimate deletion is preferred to a deletion that happened too early.
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:
@@ -132,9 +137,12 @@ private:
     OffsetsTopic offsets_topic_;
     OffsetsTopic transactions_topic_{"__transaction_state"};
     Healing healing_;
-    std::set<std::string, std::less<>> unclean_topics_;    // By dynamic settings; "" for all.
-    std::set<std::string, std::less<>> compacted_topics_;  // The same.
-    std::multimap<std::string, sim::Duration> delete_retentions_;  // The same.
+    /// The topics for which a dynamic setting enabled unclean elections. "" means all topics.
+    std::set<std::string, std::less<>> unclean_topics_;
+    /// The topics for which a dynamic setting enabled compaction. "" means all topics.
+    std::set<std::string, std::less<>> compacted_topics_;
+    /// The dynamic values of delete.retention.ms for each topic. "" means all topics.
+    std::multimap<std::string, sim::Duration> delete_retentions_;
 };
 
 }  // namespace assize::checkers

@@ -12,7 +12,7 @@ namespace assize::checkers {
 
 namespace {
 
-// "broker-1 (disk full)"
+// Returns the broker's name with the reason why it is down, such as "broker-1 (disk full)".
 std::string with_reason(const std::string& broker, const RunState& run) {
     const std::string reason = run.processes().find(broker).why_down();
     return reason.empty() ? broker : fmt::format("{} ({})", broker, reason);

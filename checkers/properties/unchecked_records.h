@@ -10,14 +10,16 @@
 
 namespace assize::checkers {
 
-/// Returns why the final check could not read a partition ("orders-0") to its end: "broker-1, the
-/// only replica, is down (disk full)". Requires: the run is over.
+/// Returns the reason why the final check could not read a partition to its end. For example:
+/// "broker-1, the only replica, is down (disk full)".
+/// Requires: The run must have ended.
 std::string why_unread(std::string_view partition, const RunState& run);
 
 /// Describes the first damaged record on the disk of a partition's leader, if there is one.
 std::optional<std::string> damage_at_leader(std::string_view partition, const RunState& run);
 
-/// Returns the doubt about acknowledged records that could not be checked. `why` may be empty.
+/// Returns a doubt (an undecided result) for acknowledged records that could not be checked. `why`
+/// may be empty.
 Violation unchecked_records(std::int64_t records, const std::string& why);
 
 }  // namespace assize::checkers

@@ -31,7 +31,8 @@ bool is_expiry(const WhiteBoxExposure::Events& event) {
     return event.as<model::TransactionStateChanged>()->reason == model::kTransactionTimeoutReason;
 }
 
-/// Returns false for what neither a copy nor a later leader can break.
+/// Returns true if the event exercises the guarantee. For example, only replicated batches test log
+/// matching, and only leaders after the first leader test leader completeness.
 bool is_test(Property property, const WhiteBoxExposure::Events& event) {
     if (property == Property::kLogMatching) {
         const auto* appended = event.as<model::BatchAppended>();

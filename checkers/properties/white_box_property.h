@@ -15,15 +15,17 @@
 
 namespace assize::checkers {
 
-/// Returns the properties that consist of invariants of the white box.
+/// Returns the guarantees that consist of white-box invariants, which are rules about the internal
+/// state of the nodes.
 std::span<const Property> white_box_properties();
 
-/// Returns a violation of an invariant as one of its property.
+/// Converts the violation of an invariant into a violation of the guarantee to which the invariant
+/// belongs.
 Violation violation_of(const InvariantViolation& violation, const WhiteBox& box);
-/// Adds the violations of the invariants that belong to the property of `findings`.
+/// Adds the violations of all invariants that belong to `findings.property`.
 void add_invariants(Findings& findings, const WhiteBox& box);
 
-/// Counts the facts that put the properties of the white box to the test.
+/// Counts the events that exercise the white-box guarantees.
 class WhiteBoxExposure {
 public:
     using Events =
@@ -39,12 +41,12 @@ public:
                 model::ZabStateChanged, model::ZabAcknowledged, model::ZabCommitted,
                 model::ZnodeWriteAnswered, model::ZnodeRead, model::LeaderAndIsrSent>;
 
-    /// Counts only what the cluster has: the facts of KRaft, or those of ZooKeeper.
+    /// Counts either the KRaft events or the ZooKeeper events, depending on the cluster in `setup`.
     explicit WhiteBoxExposure(const RunConfig& setup);
 
     void on_event(const Events& event);
 
-    /// Returns the numbers for one property, by what they count.
+    /// Returns the counters for one guarantee, keyed by their names.
     std::map<std::string, std::int64_t> of(Property property) const;
 
 private:
@@ -59,7 +61,8 @@ private:
         static_assert(Events::kLists<Fact>);
         return {property, what, &sim::kFactKind<Fact>};
     }
-    /// Return the facts that test a property. Of some kinds, only a part counts.
+    /// These functions return the kinds of events that exercise each guarantee. For some kinds,
+    /// is_test() selects which events count.
     static std::vector<Count> counts_of_brokers();
     static std::vector<Count> counts_of_kraft();
     static std::vector<Count> counts_of_zookeeper();
@@ -67,10 +70,12 @@ private:
     std::vector<Count> counts_ = counts_of_brokers();
 };
 
-/// Notes the subjects of the events at which the white box saw violations.
+/// Records the subjects (for example, the partitions) of each event at which the white box detected
+/// a violation.
 class ViolationSubjects {
 public:
-    /// Requires: both outlive this; the box sees each event before this does.
+    /// Requires: The arguments must outlive this object. `box` must receive each event before this
+    /// object does.
     ViolationSubjects(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
 
     void on_event(const sim::Event& event);
@@ -81,14 +86,16 @@ public:
 private:
     const sim::Trace& trace_;
     const WhiteBox& box_;
-    std::size_t known_ = 0;  // Of the box's violations.
+    std::size_t known_ = 0;  // The number of violations in `box_` that have already been handled.
     std::map<sim::EventId, std::vector<SubjectRange>> subjects_;
 };
 
-/// A property that holds if all its white-box invariants do. Vacuous if no fact tested any of them.
+/// Checks a guarantee that holds if all its white-box invariants hold. The guarantee is not
+/// exercised if no event tested any of these invariants.
 class WhiteBoxProperty final : public PropertyChecker {
 public:
-    /// Requires: it is one of `white_box_properties()`; the others outlive this.
+    /// Requires: `property` must be in `white_box_properties()`. The other arguments must outlive
+    /// this object.
     WhiteBoxProperty(Property property, const WhiteBox& box, const WhiteBoxExposure& exposure,
                      const ViolationSubjects& subjects)
         : property_(property), box_(box), exposure_(exposure), subjects_(subjects) {}

@@ -27,9 +27,9 @@ class EdnReader {
 public:
     EdnReader(Source& source, Forms& forms) : source_(source), forms_(forms) {}
 
-    /// Skips what means nothing. False when the file is damaged there.
+    /// Skips whitespace, comments and discarded forms. Returns false if the input is malformed.
     bool skip_space();
-    /// One form, which must be there.
+    /// Reads one form. Returns false if the form is missing or malformed.
     bool read_form(int depth);
 
     bool refuse(SourcePosition place, std::string what) {
@@ -57,7 +57,7 @@ private:
     int discarding_ = 0;
 };
 
-// Discarded forms (#_) count as space, comments too.
+// Comments and discarded forms (#_) are treated as whitespace.
 bool EdnReader::skip_space() {
     for (;;) {
         const int character = source_.peek();
@@ -106,7 +106,7 @@ bool EdnReader::read_form(int depth) {
     }
 }
 
-// A set, a symbolic number (##NaN), or a tag before a form.
+// Reads a form that starts with '#': a set, a symbolic number (##NaN), or a tagged form.
 bool EdnReader::read_hash(SourcePosition place, int depth) {
     source_.next();
     if (source_.peek() == '{') return read_collection(FormKind::kList, '}', place, depth);
@@ -195,7 +195,8 @@ bool EdnReader::read_unicode_escape(SourcePosition place) {
     return true;
 }
 
-// \a, \newline, \u0041: only what it is matters, not which character.
+// Reads a character literal such as \a, \newline or \u0041. The literal is not decoded, because the
+// exact character does not matter.
 bool EdnReader::read_character(SourcePosition place) {
     source_.next();
     if (source_.peek() == Source::kEnd) return refuse(place, "the file ends after '\\'");

@@ -6,9 +6,11 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr std::int64_t kPlainInteger = std::int64_t{1} << 62;  // From here on, digits are a text.
+/// Integers with this magnitude or more are stored as strings.
+constexpr std::int64_t kPlainInteger = std::int64_t{1} << 62;
 
-// Returns the part of an array that belongs to an operation. It ends where the next part begins.
+// Returns the elements of an array that belong to an operation. These elements end where the
+// elements of the next operation start.
 template <class T>
 std::span<const T> part(const std::vector<T>& all, std::span<const History::Operation> operations,
                         OpId id, std::uint32_t History::Operation::*first) {
@@ -18,7 +20,8 @@ std::span<const T> part(const std::vector<T>& all, std::span<const History::Oper
     return std::span(all).subspan(begin, end - begin);
 }
 
-// Returns the number that a text spells, if its spelling is the usual one: "07" stays a text.
+// Converts a string to a number if the string is the canonical form of that number. For example,
+// "07" remains a string.
 Value value_from(std::string_view text) {
     const auto number = sim::parse_number<std::int64_t>(text);
     return number && std::to_string(*number) == text ? Value(*number) : Value(text);
@@ -61,7 +64,8 @@ Value History::value_of(MessageId message) const {
     const std::int64_t code = messages_[message.value()].code;
     if ((code & 1) == 0) return code >> 1;
     const std::string& text = texts_[static_cast<std::uint32_t>(code >> 1)];
-    // The mark of an integer too large for a code; no text of a file begins so.
+    // A leading null character marks an integer that is too large for `code`. Strings from a file
+    // never start with a null character.
     return text.starts_with('\0') ? value_from(std::string_view(text).substr(1)) : Value(text);
 }
 

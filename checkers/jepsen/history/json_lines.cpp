@@ -18,8 +18,8 @@ namespace {
 constexpr std::size_t kMaxLine = 64 << 20;
 constexpr std::size_t kMaxValueDepth = 100;
 
-// An iterator over a line that exposes the position of the parser. The parser reports only the
-// positions of errors, and we need those of values.
+// An iterator over a line that records how far the parser has read. We need the position of every
+// value, but the parser reports positions only for errors.
 class Cursor {
 public:
     using iterator_category = std::input_iterator_tag;
@@ -51,7 +51,7 @@ bool is_of_number(char character) {
            character == '.' || character == 'e' || character == 'E';
 }
 
-// Turns what the parser meets into forms.
+// Converts the events of the JSON parser into forms.
 class LineSax final : public nlohmann::json_sax<nlohmann::json> {
 public:
     explicit LineSax(Forms& forms) : forms_(forms) {}
@@ -97,7 +97,7 @@ public:
     }
 
 private:
-    // Where the value begins that the parser has just come to the end of.
+    // Returns the start position of the value that the parser has just read.
     SourcePosition begin_of_value() {
         const char* begin = seen_;
         const char* const end = line_.data() + line_.size();
@@ -107,14 +107,15 @@ private:
         seen_ = farthest_;
         return place_of(begin);
     }
-    // The parser knows the end of a number by the character after it.
+    // The parser reads one character past a number to find the end of the number. This function
+    // moves `seen_` back by that character.
     void give_back_after_number() {
         if (seen_ != line_.data() && !is_of_number(seen_[-1])) --seen_;
     }
     SourcePosition place_of(const char* at) const {
         const auto count = std::max<std::ptrdiff_t>(0, at - line_.data());
         const std::string_view before = line_.substr(0, static_cast<std::size_t>(count));
-        // Bytes for now: characters are counted when somebody asks.
+        // This column counts bytes. in_characters() converts it if an error is reported.
         return {.line = number_, .column = static_cast<std::uint32_t>(before.size() + 1)};
     }
 
@@ -157,9 +158,12 @@ private:
     ReadError error_;
 };
 
-// Adds the forms of a value that simdjson has read. That parser is several times as fast as the
-// other, but knows neither places nor the text of a number. So the column of a form is that of the
-// first plus its index. Returns false for a number that needs its text.
+// Adds the forms for a value that simdjson has parsed. Returns false if the value contains a number
+// whose original text is needed.
+//
+// simdjson is several times faster than nlohmann::json, but provides neither positions nor the text
+// of numbers. Each form therefore gets a substitute column: the column of `first` plus the index of
+// the form.
 bool add_forms(simdjson::dom::element value, SourcePosition first, Forms& forms) {
     using Type = simdjson::dom::element_type;
     const auto place = [&] {
@@ -190,7 +194,7 @@ bool add_forms(simdjson::dom::element value, SourcePosition first, Forms& forms)
     return true;
 }
 
-// Turns a column counted in bytes into one counted in characters.
+// Converts the column of an error from bytes to characters.
 ReadError in_characters(ReadError error, std::string_view line) {
     const std::string_view before = line.substr(0, error.place.column - 1);
     const auto characters = std::ranges::count_if(before, sim::begins_character);

@@ -16,7 +16,8 @@ constexpr std::array<std::string_view, 9> kFieldNames{
     "index", "time", "process", "type", "f", "value", "rebalance-log", "group", "generation"};
 constexpr std::array<std::string_view, 6> kKindNames{"send",   "poll",      "txn",
                                                      "assign", "subscribe", "commit"};
-// Further f of Jepsen's workload and of our own histories, so that none is taken for a typo.
+// Other values of `f` that occur in Jepsen's workload and in our own histories. They are listed so
+// that they are not rejected as typos.
 constexpr std::array<std::string_view, 5> kSkippedNames{"crash", "debug-topic-partitions", "group",
                                                         "end", "seek"};
 constexpr std::array<std::string_view, 4> kTypeNames{"invoke", "ok", "fail", "info"};
@@ -40,7 +41,8 @@ bool is_nothing(const Form& form) {
 
 }  // namespace
 
-// Where in the forms the value of each field begins; zero is the map itself, so it means "absent".
+// For each field, the index of the form that contains the field's value. Index 0 means that the
+// field is absent, because form 0 is the map itself.
 struct OperationReader::Fields {
     std::array<std::size_t, kFieldNames.size()> at{};
 };
@@ -50,7 +52,7 @@ bool OperationReader::refuse(const Form& form, std::string what) {
     return false;
 }
 
-/// Returns true if the form is of that kind, and rejects it otherwise.
+/// Returns true if the form has the given kind. Otherwise, records an error and returns false.
 bool OperationReader::expect(const Form& form, FormKind kind, std::string_view what) {
     return form.kind == kind || refuse(form, expected(what, form));
 }
@@ -94,7 +96,8 @@ bool OperationReader::read(const Forms& forms) {
     if (!expect(f, FormKind::kText, "the name of an operation")) return false;
     const auto kind = std::ranges::find(kKindNames, forms.text(f));
     if (!read_group(forms, fields)) return false;
-    // Others commit in other ways: without a group nobody knows whose offsets these are.
+    // A commit without a group is skipped, because we cannot know which group owns its offsets.
+    // Other tools record their commits in that way.
     const bool is_read = forms.text(f) != "commit" || group_ != History::kNoGroup;
     if (kind != kKindNames.end() && is_read) {
         return read_body(forms, fields, static_cast<OpKind>(kind - kKindNames.begin()));
@@ -181,7 +184,8 @@ bool OperationReader::read_value(const Forms& forms, const Fields& fields, OpKin
     const std::size_t at = fields.at[kValueField];
     const std::string_view type = forms.text(forms[fields.at[kTypeField]]);
     if (at == 0 || is_nothing(forms[at])) {
-        // What ended badly may leave out what was asked for: the invocation has said it.
+        // A result of type fail or info may omit the value, because the invocation already contains
+        // it.
         if (type == "fail" || type == "info") return true;
         return refuse(forms[at], fmt::format("{} {} without value", type, to_string(kind)));
     }

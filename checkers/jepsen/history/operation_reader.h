@@ -13,22 +13,24 @@
 
 namespace assize::checkers {
 
-/// What EDN and JSON have in common. Keywords, symbols and characters count as texts; a map is a
-/// list of keys and values by turns; numbers that are no 64-bit integers are something else.
+/// The kinds of values (forms) that EDN and JSON have in common. Keywords, symbols and characters
+/// are kText. A map is stored as a list of alternating keys and values. Numbers that are not 64-bit
+/// integers are kOther.
 enum class FormKind : std::uint8_t { kNull, kBoolean, kInteger, kText, kOther, kList, kMap };
 
-/// One value of a file, and where it begins.
+/// One value in a file, and the position at which the value starts.
 struct Form {
     FormKind kind;
     SourcePosition place;
-    std::int64_t integer = 0;      // Of kInteger.
-    std::uint32_t text_begin = 0;  // Of kText and kOther, within Forms.
+    std::int64_t integer = 0;      // Used only for kInteger.
+    std::uint32_t text_begin = 0;  // For kText and kOther, the start of the text in Forms::text_.
     std::uint32_t text_size = 0;
-    std::uint32_t end = 0;  // The form after this one and all that it contains.
+    std::uint32_t end = 0;  // The index of the first form after this form and its children.
 };
 
-/// One op map, taken apart: forms in the order of the file, each before what it contains.
-/// Used again for the next one, so that reading allocates nothing.
+/// The parsed forms of one op map, which is one entry of a history file. The forms are in file
+/// order, so each collection comes before its elements. The object is reused for the next op map to
+/// avoid allocations.
 class Forms {
 public:
     void clear() {
@@ -57,13 +59,13 @@ public:
                           .end = next()});
         text_.append(text);
     }
-    /// Returns the number under which to close it.
+    /// Starts a list or a map. Returns the index to pass to close().
     std::size_t open(FormKind kind, SourcePosition place) {
         add(kind, place);
         return forms_.size() - 1;
     }
     void close(std::size_t opened) { forms_[opened].end = next() - 1; }
-    /// Forgets all from there on.
+    /// Removes all forms from index `size` onwards.
     void cut(std::size_t size) { forms_.resize(size, Form{.kind = FormKind::kNull, .place = {}}); }
 
 private:
@@ -73,33 +75,39 @@ private:
     std::string text_;
 };
 
-/// Understands op maps one after another, whatever they were written in, and makes a history of
-/// them. What is damaged is refused with its place: nothing is guessed.
+/// Builds a history from a sequence of op maps, regardless of the file format. An op map is one
+/// entry of a history file. Malformed input is rejected with its position; the reader never
+/// guesses.
 ///
-/// An op map has `process`, `type` and `f`, and as a rule `index`, `time` and `value`. Either all
-/// have an index, which rises, or none has; either operations are invoked before they end, or the
-/// file has no invocations at all. A `commit` is read if it names its `group`: its value has the
-/// offset of the next message by key. Operations of the nemesis, and of an `f` that moves no
-/// messages, are skipped and counted. An unknown name that looks like a known one is taken for a
-/// typo; other unknown names belong to somebody else. Departs from Jepsen: keys and values are
-/// compared as 3, "3" and :3 are written, without the quotes or the colon for keys, since JSON has
-/// but texts as names; a value may not be null.
+/// An op map must have `process`, `type` and `f`. It usually also has `index`, `time` and `value`.
+/// Either all op maps have an increasing index, or no op map has an index. Either every operation
+/// is invoked before it ends, or the file has no invocations at all.
+///
+/// A `commit` is read only if it names its `group`. Its value maps each key to the offset of the
+/// next message. The reader counts and skips the operations of the nemesis (Jepsen's fault
+/// injector) and operations with any other `f`. An unknown name is rejected as a typo if it
+/// resembles a known name. Other unknown names are ignored.
+///
+/// Departs: Unlike Jepsen, we treat the keys 3, "3" and :3 as equal, because JSON allows only
+/// strings as map keys. Also, a value must not be null.
 class OperationReader {
 public:
-    /// The next op map. Returns what is wrong with it, if anything is.
+    /// Adds the next op map. Returns an error if the op map is invalid.
     std::optional<ReadError> add(const Forms& forms);
 
-    /// Call at the end: what was invoked and never ended may have happened or not.
+    /// Must be called after the last op map. Adds the operations that were invoked but never ended,
+    /// with an unknown outcome.
     std::optional<ReadError> finish();
 
-    /// Requires: finish() was called and returned none.
+    /// Requires: finish() must have been called, and must not have returned an error.
     History take() { return std::move(history_); }
-    /// How many op maps there were, and how many of each `f` (or of the nemesis) were skipped.
+    /// op_maps() returns the total number of op maps. skipped() returns the number of skipped op
+    /// maps for each `f` and for "nemesis".
     std::uint64_t op_maps() const { return op_maps_; }
     const std::map<std::string, std::uint64_t>& skipped() const { return skipped_; }
 
 private:
-    struct Fields;  // Of one op map.
+    struct Fields;  // The fields of one op map.
     struct Invocation {
         std::int64_t index;
         std::optional<std::int64_t> time;
@@ -137,13 +145,14 @@ private:
     std::optional<ReadError> error_;
     std::uint64_t op_maps_ = 0;
     std::map<std::string, std::uint64_t> skipped_;
-    std::map<std::int64_t, Invocation> invocations_;  // By process.
+    std::map<std::int64_t, Invocation> invocations_;  // Keyed by process.
     std::optional<bool> indexed_;                     // Whether op maps have an index.
     std::int64_t last_index_ = -1;
-    std::optional<SourcePosition> first_orphan_;  // An end without a beginning.
+    /// The position of the first result that has no invocation.
+    std::optional<SourcePosition> first_orphan_;
     bool any_invocation_ = false;
 
-    // Of the op map at hand.
+    // The following fields describe the current op map.
     std::uint32_t position_ = 0;
     std::vector<Sent> sent_;
     std::vector<Polled> polled_;
@@ -152,17 +161,17 @@ private:
     std::uint32_t group_ = History::kNoGroup;
 };
 
-/// Reads op maps in EDN: one vector of them, or one after another. Sets count as lists, tags and
-/// what is discarded by #_ are left out.
-/// Written by hand, since Debian packages no EDN library for C++: small, strict, and with the
-/// place of everything. Forms may lie 100 deep.
+/// Reads op maps in EDN format. The file contains either one vector of op maps or a plain sequence
+/// of op maps. Sets are read as lists. Tags and forms discarded with #_ are ignored. Forms can be
+/// nested up to 100 levels deep. Returns an error if the file is invalid.
+///
+/// The parser is written by hand because Debian has no EDN library for C++. It is small and strict,
+/// and records the position of every form.
 /// Source: github.com/edn-format/edn.
-/// Returns what is wrong with the file, if anything is.
 std::optional<ReadError> read_edn(Source& source, OperationReader& operations);
 
-/// Reads op maps in JSON, one a line; blank lines mean nothing. A line may be 64 MiB long, and
-/// its values may lie 100 deep.
-/// Returns what is wrong with the file, if anything is.
+/// Reads op maps in JSON format, one per line. Blank lines are ignored. A line can be up to 64 MiB
+/// long, and values can be nested up to 100 levels deep. Returns an error if the file is invalid.
 std::optional<ReadError> read_json_lines(Source& source, OperationReader& operations);
 
 }  // namespace assize::checkers

@@ -11,7 +11,7 @@ namespace {
 constexpr std::string_view kSpace = " \t\r\n,";
 constexpr std::string_view kByteOrderMark = "\xef\xbb\xbf";
 
-// An op map of JSON begins with a quoted name, and one of EDN does not.
+// In JSON, an op map starts with a quoted name. In EDN, the first name is not quoted.
 bool is_json(std::string_view text) {
     const std::size_t brace = text.find_first_not_of(kSpace);
     if (brace == std::string_view::npos || text[brace] != '{') return false;

@@ -11,17 +11,18 @@
 
 namespace assize::checkers {
 
-/// A history, and what of the file is not in it.
+/// A history, and statistics about the file from which it was read.
 struct HistoryFile {
     History history;
-    std::uint64_t op_maps;                         // All of them.
-    std::map<std::string, std::uint64_t> skipped;  // Op maps by f, or "nemesis".
+    std::uint64_t op_maps;  // The total number of op maps (entries) in the file.
+    /// The number of skipped op maps for each `f` and for "nemesis".
+    std::map<std::string, std::uint64_t> skipped;
 };
 
-/// Reads a history that something else recorded: Jepsen's EDN (a vector of op maps, or op maps one
-/// after another), or the same op maps as JSON, one a line. The first characters tell which.
-/// Time and memory are linear in the file.
-/// Fails: at the first thing that is damaged.
+/// Reads a history that another tool has recorded. The file can be in Jepsen's EDN format (a vector
+/// or a sequence of op maps), or in JSON format with one op map per line. The format is detected
+/// from the first characters. Time and memory are linear in the size of the file.
+/// Fails: The file is malformed. The error describes the first problem.
 tl::expected<HistoryFile, ReadError> read_history(std::istream& stream);
 
 }  // namespace assize::checkers

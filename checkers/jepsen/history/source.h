@@ -11,28 +11,28 @@
 
 namespace assize::checkers {
 
-/// A place in a file, counted from one. Columns count characters, not bytes.
+/// A position in a file. Lines and columns start at 1. Columns count characters, not bytes.
 struct SourcePosition {
     std::uint32_t line = 1;
     std::uint32_t column = 1;
     bool operator==(const SourcePosition&) const = default;
 };
 
-/// Why a file cannot be read, and where.
+/// The reason why a file cannot be read, and the position of the problem.
 struct ReadError {
     SourcePosition place;
     std::string what;
 };
 
-/// The characters of a file one after another, or line by line, with the place of the next one.
-/// Holds one block of it at a time.
+/// Reads a file character by character or line by line, and tracks the position of the next
+/// character. Only one block of the file is in memory at a time.
 class Source {
 public:
     static constexpr int kEnd = -1;
 
     explicit Source(std::istream& stream) : stream_(stream) {}
 
-    /// The next character as a byte, or kEnd.
+    /// Returns the next byte without consuming it, or kEnd at the end of the file.
     int peek() {
         if (at_ == size_ && !fill()) return kEnd;
         return static_cast<unsigned char>(block_[at_]);
@@ -50,11 +50,11 @@ public:
     }
     SourcePosition place() const { return place_; }
 
-    /// What is next, without taking it: the rest of the block.
+    /// Returns the rest of the current block without consuming it.
     std::string_view ahead();
 
-    /// The rest of the line without its end, which is taken. False when there is none.
-    /// Stops within a line that is longer than `max_size`.
+    /// Reads the rest of the line into `line`. The newline is consumed but not stored. Returns
+    /// false at the end of the file. Stops early if the line is longer than `max_size`.
     bool next_line(std::string& line, std::size_t max_size);
 
 private:

@@ -16,7 +16,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// `broker` has answered the producer, or is -1.
+/// Returns a placeholder for an unknown append. `broker` is the broker that responded to the
+/// producer, or -1.
 PartitionEvents::Append unknown_append(std::int32_t broker) {
     return {model::Offset(0), model::Offset(0), model::BrokerId(broker), model::LeaderEpoch(-1),
             state::kNoEvent};
@@ -46,7 +47,8 @@ void AckedSurvives::on_event(const Events& event) {
     }
 }
 
-/// Stores which broker appended which offsets. Two leaders at a time may write the same ones.
+/// Records which broker acknowledged which offsets. This is needed because two brokers can act as
+/// leader at the same time and write the same offsets.
 void AckedSurvives::on_batch(const Events& event) {
     if (!event.emitter) return;
     const sim::ProcessId producer = event.emitter->process;
@@ -126,7 +128,7 @@ void AckedSurvives::on_read(const Events& event) {
     }
 }
 
-/// Marks the partitions of a deleted topic: the loss of their records is no violation.
+/// Marks the partitions of a topic as deleted. Losing their records is not a violation.
 void AckedSurvives::forget_topic(std::string_view topic) {
     for (std::uint32_t number = names_.size(); number-- > 0;) {
         if (partitions_[number].is_deleted || topic_of(names_[number]) != topic) continue;
@@ -176,7 +178,7 @@ void AckedSurvives::note_deletions(const RunState& run) {
         if (acked.acks < 0 || (row && row->is_expired_tombstone))
             note(acked.partition, ledger_.word(acked.key), acked.offset);
     }
-    // A tombstone also deletes its key if its producer got no acknowledgement.
+    // A tombstone deletes its key even if the producer received no acknowledgement.
     for (const auto& [send, sent] : ledger_.sends().tombstones()) {
         const std::uint32_t key = ledger_.sends().at(send).key;
         for (const state::RecordLocation& each : ledger_.record_index().locations_of(send)) {
@@ -266,7 +268,8 @@ Findings AckedSurvives::finish(const RunState& run) {
     Findings findings{.property = Property::kAckedSurvives};
     Tally found = findings.add_search([this, &run](const ViolationSink& sink) {
         Tally tally;
-        std::int64_t of_deleted_topics = 0;  // These losses do not count as acknowledged.
+        // Records lost from deleted topics are not included in `tally.acknowledged`.
+        std::int64_t of_deleted_topics = 0;
         for (const Acked& acked : acked_) {
             const auto lost = judge(acked, run, tally);
             if (!lost) continue;
@@ -334,7 +337,8 @@ Findings AckedSurvives::so_far(const RunState& run) const {
     for (const MissingBatch& each : find_missing_batches(run)) {
         Scope scope = scope_of(ledger_, each.first, each.location);
         const sim::EventId removed = removal_of(ledger_, each.location);
-        // In a compacted log, only the end shows whether a later record of its key replaces it.
+        // In a compacted log, a later record with the same key may still replace the missing
+        // record. This is known only at the end of the run.
         const bool is_doubt = each.kept_by || run.may_compact(scope.partition);
         lost += is_doubt ? 0 : each.records;
         (is_doubt ? findings.doubts : findings.violations)
@@ -398,13 +402,15 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
 void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
                             PropertyVerdict& verdict) const {
     const sim::EventId ended = ledger_.sends().at(missing.first).ended;
-    std::size_t low = 0;  // The first of `acked_` that is not before the acknowledgement.
+    // The index of the first entry in `acked_` whose event is at or after `ended`.
+    std::size_t low = 0;
     for (std::size_t step = std::bit_floor(acked_.size()); step > 0; step /= 2) {
         if (low + step < acked_.size() && acked_[low + step - 1].event < ended) low += step;
     }
     while (low + 1 < acked_.size() && acked_[low].ref != missing.first) ++low;
     const Acked acked = acked_[low];
-    // No reader has missed it yet, so the witness loses that last step.
+    // The final read has not happened yet. We describe the loss with a placeholder for that read,
+    // and then remove the placeholder's step from the witness.
     const FinalRead to_come{0, 0, sim::EventId(run.last_event().value() + 1), ""};
     explain(Lost{acked, &to_come, std::nullopt}, run, verdict);
     verdict.witness.pop_back();

@@ -18,20 +18,22 @@
 
 namespace assize::checkers {
 
-/// durability.acked-survives: the final read finds each acknowledged record at its offset and with
-/// its value. Exceptions are records that were deleted (by retention, DeleteRecords, or with their
-/// topic), or compacted: then a later record has the key, or it is an expired tombstone.
+/// Checks durability.acked-survives: the final read must find each acknowledged record at its
+/// offset and with its value. Records may be missing if they were deleted by retention, by
+/// DeleteRecords, or together with their topic. Compaction may also remove a record if a later
+/// record has the same key, or if the record is an expired tombstone.
 ///
-/// A record that the final read could not reach is undecided, unless no replica that can lead has
-/// it. While the run goes on, the logs of the brokers take the place of the final read
-/// (missing_batches.h).
+/// If the final read could not reach a record, the result is undecided. However, the record is lost
+/// if no replica that can become the leader has the record. Before the run has ended, the checker
+/// examines the brokers' logs instead of the final read (see missing_batches.h).
 class AckedSurvives final : public PropertyChecker {
 public:
     using Events = EventOf<model::SendEnded, model::TopicDeleted, model::ProducerBatchSent,
                            model::ProducerBatchAcknowledged, model::ProducerBatchFailed,
                            model::RecordDelivered, model::FinalReadEnded>;
 
-    /// Requires: the arguments outlive this object; the ledger has seen each event before.
+    /// Requires: The arguments must outlive this object. The ledger must receive each event before
+    /// this object does.
     AckedSurvives(const sim::Trace& trace, const state::Ledger& ledger,
                   const PartitionHistory& history)
         : trace_(trace), ledger_(ledger), history_(history) {}
@@ -42,7 +44,8 @@ public:
     Answers answers() const override { return Answers::kAtOnce; }
 
 private:
-    /// The value "producer-1/41" as a text in `texts_` and a number; any other as a text alone.
+    /// A compact form of a record's value. A value such as "producer-1/41" is split into a text in
+    /// `texts_` and a number. Any other value is stored only as a text.
     struct Value {
         std::uint32_t text = state::kNoNumber;
         std::uint32_t number = state::kNoNumber;
@@ -54,12 +57,13 @@ private:
         std::int64_t send;
         sim::EventId event;
         sim::Instant at;
-        PartitionEvents::Append append;  // That was acknowledged; without an event if unknown.
+        /// The append that was acknowledged. Its event is kNoEvent if the append is unknown.
+        PartitionEvents::Append append;
         Value value;
         state::SendRef ref;
         sim::ProcessId producer;
-        std::uint32_t partition;  // In `partitions_`.
-        std::uint32_t key;        // A word of the ledger.
+        std::uint32_t partition;  // An index into `partitions_`.
+        std::uint32_t key;        // The record's key, as an argument for Ledger::word().
         std::int32_t acks;
     };
     struct FinalRead {
@@ -68,10 +72,10 @@ private:
         sim::EventId event;
         std::string reader;
     };
-    /// A record that the reader got.
+    /// A record that the final read returned.
     struct Read {
         Value value;
-        std::uint32_t key = state::kNoNumber;  // In `texts_`.
+        std::uint32_t key = state::kNoNumber;  // An index into `texts_`.
     };
     /// The last acknowledged batch of a producer, and the broker that acknowledged it.
     struct Answer {
@@ -83,23 +87,28 @@ private:
         std::map<sim::ProcessId, Answer> answers = {};
         state::OffsetMap<Read> read = {};
         std::optional<FinalRead> final_read = {};
-        bool is_deleted = false;  // With its topic. Its name refers to a later one.
+        /// True if the topic was deleted. The partition's name then refers to a newer entry.
+        bool is_deleted = false;
 
-        // Known after the run.
+        // The following fields are set after the run.
         std::int64_t deleted_below = 0;
         bool is_compacted = false;
-        /// If it is compacted: the last offset of each key, among records that should exist.
+        /// For a compacted partition, the highest offset of each key among the records that should
+        /// exist.
         std::map<std::string_view, std::int64_t> last_offsets = {};
     };
     struct Lost {
         Acked acked;
         const FinalRead* read;
-        std::optional<Value> instead;             // The record that the reader found there.
-        sim::EventId election = state::kNoEvent;  // If `read` is null: it lost the record.
+        std::optional<Value> instead;  // The value that the reader found at this offset instead.
+        /// The election that lost the record. Set only if `read` is null.
+        sim::EventId election = state::kNoEvent;
     };
     struct Tally {
-        std::set<std::string_view> unread = {};  // Partitions with unknown records.
-        bool has_unknown_with_all = false;       // One of those records had acks=all.
+        /// The partitions that have records that could not be checked.
+        std::set<std::string_view> unread = {};
+        /// True if a record that could not be checked was sent with acks=all.
+        bool has_unknown_with_all = false;
         std::int64_t acknowledged = 0;
         std::int64_t with_all = 0;  // Acknowledged with acks=all.
         std::int64_t survived = 0;
@@ -113,20 +122,22 @@ private:
     void on_batch(const Events& event);
     void on_read(const Events& event);
     void forget_topic(std::string_view topic);
-    /// Returns the index in `partitions_` of the latest partition with that name.
+    /// Returns the index in `partitions_` of the newest partition that has this name.
     std::uint32_t number_of(std::string_view partition);
     Value value_of(std::string_view text);
     std::string text_of(Value value) const;
 
     void note_deletions(const RunState& run);
-    /// Returns true for records of aborted transactions, which compaction removes.
+    /// Returns true if the record belongs to an aborted transaction. Compaction removes such
+    /// records.
     bool is_aborted(std::uint32_t partition, std::int64_t offset) const;
     std::optional<state::OffsetRow> row_at(std::uint32_t partition, std::int64_t offset) const;
     bool is_compacted_away(const Acked& acked) const;
-    /// Counts a record, and returns it if it is lost.
+    /// Counts a record in `tally`. Returns a description of the loss if the record is lost.
     std::optional<Lost> judge(const Acked& acked, const RunState& run, Tally& tally) const;
-    /// Returns a record that no final read can find, if an election had lost it before it was
-    /// deleted. Only for real clients: test suites delete their topics.
+    /// Checks a record that the final read cannot find because the record was deleted. Returns a
+    /// loss if an election had already lost the record before the deletion. This check applies only
+    /// to real clients, because test suites delete their topics.
     std::optional<Lost> lost_earlier(const Acked& acked, const RunState& run) const;
     Violation violation_of(const Lost& lost, const RunState& run) const;
     void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;
@@ -137,10 +148,11 @@ private:
     const state::Ledger& ledger_;
     const PartitionHistory& history_;
     state::Names texts_;
-    state::Names names_;  // Of `partitions_`.
+    state::Names names_;  // The names of the entries in `partitions_`.
     std::vector<Partition> partitions_;
-    state::PackedVector<Acked> acked_;  // In order of time.
-    std::map<std::pair<ByProducerAndPartition, std::uint64_t>, std::int32_t> sent_to_;  // By batch.
+    state::PackedVector<Acked> acked_;  // In chronological order.
+    /// The broker to which each batch was sent.
+    std::map<std::pair<ByProducerAndPartition, std::uint64_t>, std::int32_t> sent_to_;
     std::int64_t without_offset_ = 0;
 };
 

@@ -29,12 +29,13 @@ using state::Send;
 using state::SendFate;
 using state::SendRef;
 
-/// An acknowledged send that a reader did not get.
+/// An acknowledged send that a reader did not receive.
 struct Missing {
     SendRef send;
-    /// The place of the record now or before, if known.
+    /// The current or former location of the record, if known.
     std::optional<RecordLocation> location = std::nullopt;
-    /// The reader that passed it. Null if the place is unknown, or if no reader got there.
+    /// The read span of the reader that skipped the record. Null if the location is unknown, or if
+    /// no reader reached the location.
     const ReadSpan* read_span = nullptr;
     /// The reset that moved the reader past the record, if any.
     const ReadSpan::Turn* reset = nullptr;
@@ -43,13 +44,15 @@ struct Missing {
 
 struct MissingSends {
     std::int64_t acknowledged = 0;
-    std::int64_t deleted = 0;        // By retention or DeleteRecords.
-    std::int64_t unchecked = 0;      // The final check did not read their partitions to the end.
-    std::string why_unchecked = {};  // The reason for the first of them.
-    std::int64_t behind = 0;         // Not yet delivered to a consumer that was running.
-    std::int64_t for_consumers = 0;  // Records that consumers without a group had to read ...
-    std::int64_t passed = 0;         // ... and those that they skipped.
-    std::int64_t expired = 0;        // Deleted by retention before such a consumer read them.
+    std::int64_t deleted = 0;  // Records deleted by retention or DeleteRecords.
+    /// Records in partitions that the final check did not read to the end.
+    std::int64_t unchecked = 0;
+    std::string why_unchecked = {};  // The reason why the first such record could not be checked.
+    std::int64_t behind = 0;         // Records that a running consumer has not received yet.
+    std::int64_t for_consumers = 0;  // Records that consumers without a group had to read.
+    std::int64_t passed = 0;         // Records that consumers without a group skipped.
+    /// Records that retention deleted before a consumer without a group read them.
+    std::int64_t expired = 0;
     const ReadSpan* late = nullptr;
 };
 
@@ -92,7 +95,8 @@ private:
         const std::uint32_t partition = ledger_.sends().at(send).partition;
         const ReadSpan* last =
             partition == kNoNumber ? nullptr : ledger_.record_index().final_read(partition);
-        // A retry may have written another copy, which the final read cannot see.
+        // A retry may have written a second copy of a deleted record. Without a final read, we
+        // cannot check that copy.
         if (deleted && (last || !survives)) {
             found_.deleted += 1;
             return;
@@ -127,14 +131,15 @@ private:
         return fate == SendFate::kLost || fate == SendFate::kNeverWritten;
     }
 
-    /// Returns the acknowledged location, or else the last one that was written.
+    /// Returns the location that was acknowledged. If no location was acknowledged, returns the
+    /// location that was written last.
     static const RecordLocation& best(const std::vector<RecordLocation>& locations) {
         const auto found = std::ranges::find(locations, true, &RecordLocation::told);
         return found == locations.end() ? locations.back() : *found;
     }
 
-    /// Checks that a running consumer got all records that the final read found, from its first
-    /// position on, except those that its application skipped.
+    /// Checks that a running consumer received every record that the final read found, starting at
+    /// the consumer's first position. Records that the application skipped on purpose are excluded.
     void look_at(const ReadSpan& read_span) {
         state::OffsetMap<SendRef> given;
         const std::int64_t begin = begin_of(read_span);
@@ -154,8 +159,8 @@ private:
         });
     }
 
-    /// Returns the offset up to which a consumer has read. After a truncation it reads again from
-    /// the new end of the log.
+    /// Returns the offset up to which a consumer has read. After a truncation, the consumer reads
+    /// again from the new end of the log.
     static std::int64_t end_of(const ReadSpan& read_span, std::int64_t begin) {
         std::int64_t end = begin;
         std::size_t next = 0;
@@ -179,8 +184,8 @@ private:
         return read_span.deliveries.empty() ? 0 : read_span.deliveries.front().offset;
     }
 
-    /// Calls visit(offset, row) for the acknowledged records in [begin, end) that the consumer
-    /// should get.
+    /// Calls visit(offset, row) for each acknowledged record in [begin, end) that the consumer
+    /// should receive.
     template <class Visit>
     void for_each_due(const ReadSpan& read_span, std::int64_t begin, std::int64_t end,
                       Visit visit) const {
@@ -194,8 +199,9 @@ private:
         });
     }
 
-    /// Adds the records that a consumer skipped because of auto.offset.reset. Marks all records as
-    /// delivered that were skipped by setting the position.
+    /// Reports the records that a consumer skipped because of auto.offset.reset. Also adds to
+    /// `given` every record that any change of the position skipped, so that the caller does not
+    /// report these records.
     void look_at_jumps(const ReadSpan& read_span, std::int64_t begin,
                        state::OffsetMap<SendRef>& given) {
         std::int64_t next = begin;
@@ -233,8 +239,8 @@ private:
         });
     }
 
-    /// Returns true if a leader had deleted the record before the event, even if the current leader
-    /// still has it.
+    /// Returns true if a leader had deleted the record before `event`, even if the current leader
+    /// still has the record.
     bool was_deleted_before(sim::EventId event, std::uint32_t partition,
                             std::int64_t offset) const {
         const state::Logs::Deletion* deletion = ledger_.logs().at(partition).deletion_of(offset);
@@ -259,7 +265,7 @@ private:
     MissingSends found_;
 };
 
-/// Returns the event with which a reader passed an offset.
+/// Returns the event at which a reader moved past an offset.
 sim::EventId passed(const ReadSpan& read_span, std::int64_t offset) {
     if (read_span.is_final()) return read_span.final_read;
     return read_span.first_delivery_above(offset);
@@ -355,7 +361,8 @@ Violation violation_of(const Missing& missing, const RunState& run) {
             missing.reset ? missing.reset->event : passed(*missing.read_span, location.offset);
     }
     if (violation.at == kNoEvent) violation.at = run.last_event();
-    // An unclean election can commit a record at an offset that was passed in another log.
+    // An unclean election can commit a record at an offset that the consumer has already passed in
+    // the previous leader's log.
     if (violation.anomaly == Anomaly::kPollSkip && !missing.reset &&
         location.written != state::kNoNumber) {
         violation.at = std::max(violation.at, ledger.logs().written()[location.written].committed);

@@ -4,7 +4,8 @@
 
 namespace assize::checkers {
 
-/// Adds the acknowledged sends that a reader did not get, and those that could not be checked.
+/// Adds a violation for each acknowledged send that a reader did not receive. Adds a doubt for the
+/// sends that could not be checked.
 void add_missing_sends(Findings& findings, const RunState& run);
 
 }  // namespace assize::checkers

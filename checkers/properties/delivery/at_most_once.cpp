@@ -25,7 +25,7 @@ using state::ReadSpan;
 using state::RecordLocation;
 using state::SendRef;
 
-/// Searches all sends, then all deliveries.
+/// Searches for duplicates, first among all sends and then among all deliveries.
 class DuplicateSearch {
 public:
     explicit DuplicateSearch(const Ledger& ledger) : ledger_(ledger) {}
@@ -44,7 +44,7 @@ private:
         });
         if (ledger_.record_index().is_duplicated(send)) {
             std::vector<RecordLocation> locations = ledger_.record_index().locations_of(send);
-            // While the run goes on, a copy that nobody has read may still be truncated.
+            // Before the run has ended, a copy that has not been read can still be truncated.
             std::erase_if(locations, [&](const RecordLocation& at) {
                 return (!at.survives && !at.deleted) ||
                        (ledger_.is_provisional() && at.delivered == kNoEvent);
@@ -89,15 +89,17 @@ private:
     }
 
     const Ledger& ledger_;
-    std::set<SendRef>
-        suspects_;  // Delivered at several offsets, of which at most one still exists.
+    /// The sends that were delivered at several offsets, but exist at one offset at most.
+    std::set<SendRef> suspects_;
     std::vector<Duplicate> found_;
 };
 
-/// Counts the records that applications sent again after a failure, and those that are in a log
-/// several times for this reason. These are not Kafka's duplicates: it wrote each send once.
+/// Counts the records that an application sent again after a failure, and how many of these records
+/// are in a log more than once. Kafka is not responsible for these duplicates, because Kafka wrote
+/// each send only once.
 void count_repeats(Findings& findings, const Ledger& ledger) {
-    std::map<SendRef, int> standing;  // Sends in a log, by the first send of the record.
+    // For each record, the number of its copies in the logs. The key is the record's first send.
+    std::map<SendRef, int> standing;
     const auto count_if_standing = [&](SendRef send, SendRef first) {
         int& count = standing[first];
         ledger.record_index().for_each_location(send, [&](const RecordLocation& location) {
@@ -116,8 +118,9 @@ void count_repeats(Findings& findings, const Ledger& ledger) {
         std::ranges::count_if(standing, [](const auto& entry) { return entry.second > 1; });
 }
 
-/// Returns the event that committed one copy if the leader that wrote the other was elected without
-/// it, or else kNoEvent. That leader was right to write: there is no duplicate before this event.
+/// Handles the case in which a leader was elected without one copy of the record and then correctly
+/// wrote the other copy. The duplicate exists only after the missing copy has returned and is
+/// committed. Returns the event of that commit, or kNoEvent in all other cases.
 sim::EventId return_of_missing_copy(const Duplicate& duplicate, const Ledger& ledger) {
     if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber) return kNoEvent;
     const state::Logs& logs = ledger.logs();

@@ -7,18 +7,19 @@
 
 namespace assize::checkers {
 
-/// A send that occurs twice, in the log or among the records of one reader.
+/// A send that appears twice, either in the log or among the records that one reader received.
 struct Duplicate {
     state::SendRef send;
     state::RecordLocation one;
     state::RecordLocation other;
-    /// The reader that got it twice: at the same offset, or at two of which one was truncated.
+    /// The read span of the reader that received the record twice. The reader received either the
+    /// same offset twice, or two offsets of which one was later truncated.
     const state::ReadSpan* read_span = nullptr;
     sim::EventId again = state::kNoEvent;
-    bool is_first = true;  // False for the third copy of a send, and later ones.
+    bool is_first = true;  // False for the third and later copies of a send.
 };
 
-/// Returns all duplicates: one for each further copy of a send.
+/// Returns one Duplicate for each copy of a send after the first copy.
 std::vector<Duplicate> find_duplicates(const state::Ledger& ledger);
 Violation violation_of(const Duplicate& duplicate, const state::Ledger& ledger);
 

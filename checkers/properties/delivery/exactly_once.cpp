@@ -63,7 +63,8 @@ void add_balance(Findings& findings, const Ledger& ledger) {
 Findings check_exactly_once(const RunState& run, const GroupDelivery& groups) {
     const state::Ledger& ledger = run.ledger();
     Findings findings{.property = Property::kExactlyOnce};
-    add_missing_sends(findings, run);  // First, since a loss is worse than a duplicate.
+    // Losses are added first, because a loss is worse than a duplicate.
+    add_missing_sends(findings, run);
     for (const Duplicate& each : find_duplicates(ledger)) {
         findings.violations.push_back(violation_of(each, ledger));
     }

@@ -16,7 +16,8 @@ public:
     std::vector<MissingBatch> search() {
         for (const state::Logs::Partition& log : logs_.partitions()) {
             if (!log.log_of_leader()) continue;
-            // A log has a prefix of each epoch.
+            // A log contains a prefix of the batches of each epoch, so the missing batches are at
+            // the end.
             for (const auto& [epoch, batches] : log.by_epoch) {
                 auto first = batches.end();
                 while (first != batches.begin() && is_missing(log, logs_.written()[first[-1]]))
@@ -27,7 +28,7 @@ public:
         return std::move(found_);
     }
 
-    /// Returns a broker that has a batch, and leads or can be elected.
+    /// Returns a broker that has the batch and that is the leader or can be elected.
     std::optional<std::int32_t> keeper_of(const state::Logs::Partition& log,
                                           const state::WrittenBatch& batch) const {
         const std::string& name = run_.ledger().partition_name(batch.partition);
@@ -64,7 +65,8 @@ private:
     void add(const state::Logs::Partition& log, std::uint32_t written) {
         const state::WrittenBatch& batch = logs_.written()[written];
         if (batch.sent == state::kNoNumber) return;
-        // A retry has written it at this offset again: it is lost with the copy of the last epoch.
+        // If a retry wrote the batch at the same offset again, we report only the copy from the
+        // latest epoch.
         const auto [met, is_new] = met_.try_emplace({batch.sent, batch.base});
         if (!is_new) {
             if (!met->second) return;
@@ -97,7 +99,7 @@ private:
 
     const RunState& run_;
     const state::Logs& logs_;
-    /// By sent batch and offset: its index in `found_`, if it has one.
+    /// Maps a sent batch and its offset to the index in `found_`, if the batch was added there.
     std::map<std::pair<std::uint32_t, std::int64_t>, std::optional<std::size_t>> met_;
     std::vector<MissingBatch> found_;
 };

@@ -8,26 +8,31 @@
 
 namespace assize::checkers {
 
-/// A batch with acknowledged records that the log of its partition's last leader lacks.
+/// A batch that contains acknowledged records but is missing from the log of the partition's latest
+/// leader.
 struct MissingBatch {
-    state::SendRef first;            // The first of those records ...
-    state::RecordLocation location;  // ... and its place.
+    state::SendRef first;            // The first acknowledged record in the batch.
+    state::RecordLocation location;  // The location of `first`.
     std::int64_t records;
-    /// A broker that has the batch, and may become the leader before it truncates its log. None:
-    /// the records are lost.
+    /// A broker that has the batch and can become the leader before it truncates its log. If this
+    /// field is empty, the records are lost.
     std::optional<std::int32_t> kept_by;
 };
 
-/// Returns the missing batches of a run that goes on. A follower truncates what its leader lacks
-/// before it joins the ISR, so only members of ISR and ELR can bring a batch back; any replica can
-/// if the partition is offline, or unclean elections are enabled.
-/// Time is linear in the leader epochs and the missing records, not in all records.
-/// Source: KIP-101, KIP-966. Departs: an operator can force an unclean election at any time.
+/// Returns the batches that are missing in a run that has not ended yet. The time is linear in the
+/// number of leader epochs and missing records, not in the number of all records.
+///
+/// Before a follower joins the ISR, it truncates the records that its leader does not have.
+/// Normally, only members of the ISR or the ELR can therefore restore a batch. Any replica can
+/// restore the batch if the partition is offline or if unclean elections are enabled.
+/// Source: KIP-101, KIP-966.
+/// Departs: We ignore that an operator can force an unclean election at any time.
 std::vector<MissingBatch> find_missing_batches(const RunState& run);
 
-/// Returns true if the run does not show that a record is lost, although the final read did not
-/// return it: that read did not reach its offset, and the leader or a replica that can be elected
-/// has it. If nodes are not seen, it is enough that the high watermark cannot pass the record.
+/// Returns true if a record may still exist although the final read did not return it. This is the
+/// case if the final read did not reach the record's offset, and the leader or an electable replica
+/// has the record. If the run has no events from the nodes, it is enough that the high watermark
+/// cannot advance past the record.
 bool may_survive_unread(state::SendRef send, const RunState& run);
 
 }  // namespace assize::checkers

@@ -17,14 +17,15 @@ using state::Phantom;
 using state::RecordLocation;
 using state::SendRef;
 
-/// A send that exists although its producer reported that it was certainly not written.
+/// A send whose record exists, although the producer reported that the record was definitely not
+/// written.
 struct FalseFailure {
     SendRef send;
     RecordLocation location;
 };
 
-/// Returns true if the record was read or committed. Truncated records that nobody read have no
-/// impact, and neither do the records of aborted transactions.
+/// Returns true if the record was read or committed. Records that were truncated before anyone read
+/// them have no impact. Records of aborted transactions have no impact either.
 bool is_there(const Ledger& ledger, const RecordLocation& location) {
     const state::TransactionFate fate = ledger.fate_of(location);
     if (fate == state::TransactionFate::kAborted) return false;
@@ -130,7 +131,8 @@ Findings check_no_phantom(const RunState& run) {
     for (const Phantom& each : read_spans.phantoms()) {
         add(each, {.partition = each.partition, .offset = each.offset}, each.event);
     }
-    // The ledger keeps only the first ones.
+    // The ledger stores only the first few phantom records, so we add the number of the other
+    // phantom records to the last violation.
     if (!findings.violations.empty()) {
         findings.violations.back().cases +=
             read_spans.phantom_count() - std::ssize(findings.violations);

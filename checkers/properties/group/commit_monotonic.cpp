@@ -42,7 +42,8 @@ private:
         const CommittedOffset* before = nullptr;
         for (const CommittedOffset& each : commits.written) {
             committed_ += 1;
-            // Commits of a replaced coordinator are in no log.
+            // Ignore the commits of a coordinator that has been replaced, because these commits do
+            // not stay in the log.
             if (before && each.coordinator_epoch < before->coordinator_epoch) continue;
             if (before && each.offset < before->offset && before->removed == kNoEvent) {
                 const Regress found{group, partition, before, &each, commits.request_of(each)};
@@ -101,7 +102,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) 
                         {"records", partition, found.after->offset, found.before->offset + 1}};
 }
 
-/// Returns true if the consumer got a record at or above `offset` between the two events.
+/// Returns true if the consumer received a record at or above `offset` between the events `after`
+/// and `before`.
 bool got_from(const ReadSpan& read_span, std::int64_t offset, sim::EventId after,
               sim::EventId before) {
     return std::ranges::any_of(read_span.deliveries, [&](const state::Delivery& each) {
@@ -133,8 +135,8 @@ bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const Commi
         higher && higher->reader == request.reader && higher->incarnation == request.incarnation;
     if (last->position > request.offset) return false;
     if (!is_own || higher->began < last->event) return true;
-    // An application commits what it has processed, and so may commit an offset from before the
-    // change of the position after that change.
+    // An application commits the records that it has processed. Even after the position has
+    // changed, the application can therefore commit an offset that it read before the change.
     return got_from(*span_of_last, request.offset, span_of_last->assigned, last->event) &&
            !got_from(*span_of_last, request.offset, last->event, higher->began);
 }

@@ -8,20 +8,23 @@
 
 namespace assize::checkers {
 
-/// A commit of a lower offset than the one before it.
+/// A commit whose offset is lower than the offset of the previous commit.
 struct Regress {
     std::uint32_t group;
     std::uint32_t partition;
     const state::CommittedOffset* before;
     const state::CommittedOffset* after;
-    const state::CommitRequest* request;  // Of `after`. Null: unknown.
+    /// The request that committed `after`, or null if the request is unknown.
+    const state::CommitRequest* request;
 };
 /// Returns true if a seek, a reset or a truncation moved the consumer to a lower position before
-/// it committed `request`, and after it read the records of `higher` if that is its own.
-/// Null: unknown.
+/// the consumer sent `request`. `higher` is the earlier commit of a higher offset, or null if that
+/// commit is unknown. If the same consumer sent `higher`, the position must have moved after the
+/// consumer read the records that `higher` covers.
 bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* higher,
                   const state::CommitRequest& request, std::uint32_t partition);
-/// Returns those that no change of a position accounts for.
+/// Returns the decreases of committed offsets that are not explained by a change of the consumer's
+/// position.
 std::vector<Regress> find_regressions(const RunState& run);
 Violation violation_of(const Regress& found, const state::Ledger& ledger);
 

@@ -31,7 +31,8 @@ const state::ReadSpan* owner_in(const GroupPartition& history) {
     return owner;
 }
 
-/// A group that commits nothing repeats for that reason, whatever ended the consumer.
+/// Corrects the cause of an incident if the group never commits offsets. Such a group repeats
+/// records regardless of why the previous consumer stopped.
 void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
     const bool has_no_commit = incident.kind == CauseKind::kCrashBeforeCommit ||
                                incident.kind == CauseKind::kMovedBeforeCommit;
@@ -44,8 +45,9 @@ void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
     }
 }
 
-/// Returns true if the next owner began where it did for a reason that no transaction has a part
-/// in. A reset explains only the inputs that no committed offset had passed before it.
+/// Returns true if the start position of the next owner has a cause that is unrelated to
+/// transactions. A reset explains skipped inputs only if no offset past these inputs was committed
+/// before the reset.
 bool is_by_position(const Incident& incident) {
     if (incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted)
         return true;
@@ -55,7 +57,7 @@ bool is_by_position(const Incident& incident) {
     return !incident.written || incident.written->offset <= incident.first;
 }
 
-/// Whether the members of a group get no records of aborted transactions.
+/// Returns true if a member of the group uses isolation.level=read_committed.
 bool reads_committed(const RunConfig& setup, const std::string& group) {
     return std::ranges::any_of(setup.consumers, [&](const ConsumerSetup& consumer) {
         return consumer.membership && consumer.membership->group == group &&
@@ -63,12 +65,12 @@ bool reads_committed(const RunConfig& setup, const std::string& group) {
     });
 }
 
-/// Whether a pipeline has seen all records that the partition ever had.
+/// Returns true if a pipeline has received every record that the partition ever contained.
 bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history,
                   const RunState& run) {
     const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
     if (first > 0 && first <= run.deleted_below(part.partition)) return false;
-    // The state of a worker goes on from an earlier topic of that name.
+    // A worker keeps its state from an earlier topic that had the same name.
     if (run.ledger().logs().at(history.partition).before != kNoNumber) return false;
     const auto begins_late = [&](const std::string& worker) {
         const ConsumerSetup* consumer = run.setup().consumer(worker);
@@ -78,9 +80,11 @@ bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history
            std::ranges::none_of(part.pipeline->workers, begins_late);
 }
 
-/// Sets `due_since` for the partitions that a running group took up at their end.
+/// Sets `due_since` for each partition that a group started to read at the log end while the group
+/// was already running.
 void note_late_partitions(std::vector<GroupPartition>& histories, const RunState& run) {
-    std::map<std::uint32_t, const Stretch*> starts;  // By group.
+    // For each group, the stretch (period of continuous reading) that started first.
+    std::map<std::uint32_t, const Stretch*> starts;
     for (const GroupPartition& history : histories) {
         if (history.stretches.empty()) continue;
         const Stretch*& start = starts[history.group];
@@ -100,7 +104,8 @@ void note_late_partitions(std::vector<GroupPartition>& histories, const RunState
     }
 }
 
-/// Returns the time that a member needs for a record, if it was busy with new ones up to the end.
+/// Returns the time that a member needs to process one record. Returns std::nullopt unless the
+/// member was still processing new records at the end of the run.
 std::optional<sim::Duration> interval_if_busy(const std::string& member, const RunState& run) {
     constexpr sim::Duration kForPollAndCommit = sim::Duration::seconds(1);
     const ConsumerSetup* consumer = run.setup().consumer(member);
@@ -117,8 +122,9 @@ double per_second(sim::Duration interval) {
     return 1e9 / static_cast<double>(interval.nanoseconds());
 }
 
-/// Estimates whether the retention of a topic overtakes a group, and notes the limit if no other
-/// comes earlier. Records count with their largest value, and segments as if they were small.
+/// Estimates whether retention will delete records of the topic before the group reads them. Stores
+/// in `backlog` the retention limit that is reached first. The estimate assumes that every record
+/// has the largest value size and that segments are small.
 void compare_retention(Backlog& backlog, const TopicSetup& topic, std::int64_t behind,
                        const RunState& run) {
     const Paces::Pace pace = run.paces().of_topic(topic.name);
@@ -200,9 +206,11 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
         part.owner = ledger_.read_spans().reader_name(owner->reader);
         part.owned_since = owner->assigned;
     }
-    // A record that is not processed yet is told from a skipped one by the final read.
+    // We need the final read to distinguish a skipped record from a record that is not processed
+    // yet.
     if (!ledger_.is_provisional()) part.skips = find_skips(ledger_, history, part.repeats.offsets);
-    // An owner that never got a position has not begun behind any record, even if it has left.
+    // If no owner ever got a position, the group did not start after any record. This is also true
+    // if the owner has left the group.
     if (history.stretches.empty() && !history.read_spans.empty()) {
         const ConsumerSetup* member = run.setup().consumer(
             ledger_.read_spans().reader_name(history.read_spans.back()->reader));
@@ -215,7 +223,7 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
                    "a repeated record was processed");
     CHECKER_ASSERT(part.skips.expired <= part.skips.never_seen, "an expired record was never seen");
     if (part.skips.behind > 0) part.slow_interval = interval_if_busy(part.owner, run);
-    part.repeats.offsets = {};  // It refers to the history.
+    part.repeats.offsets = {};  // Cleared because it contains pointers into `history`.
     for (std::vector<Incident>* all : {&part.repeats.incidents, &part.skips.incidents}) {
         for (Incident& each : *all) {
             CHECKER_ASSERT(each.first <= each.last, "an incident has a range of offsets");
@@ -232,7 +240,7 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
     return part;
 }
 
-/// Adds the partitions that no consumer of the group was ever assigned.
+/// Adds the partitions that were never assigned to any consumer of the group.
 void GroupDelivery::add_unread(const RunState& run) const {
     std::set<std::pair<std::string, std::string>> known;
     for (const Part& part : parts_) known.emplace(part.group, part.partition);
@@ -261,8 +269,10 @@ void GroupDelivery::add_unread(const RunState& run) const {
 
 Backlog GroupDelivery::backlog_of(std::string_view group, const RunState& run) const {
     Backlog backlog;
-    std::map<std::string_view, sim::Duration> needs;  // By member.
-    std::map<std::string_view, std::int64_t> behind;  // By topic.
+    // The time that each member needs to catch up.
+    std::map<std::string_view, sim::Duration> needs;
+    // The number of unprocessed records in each topic.
+    std::map<std::string_view, std::int64_t> behind;
     for (const Part& part : parts(run)) {
         if (part.group != group) continue;
         if (part.is_stalled()) return {};

@@ -17,53 +17,57 @@
 
 namespace assize::checkers {
 
-/// Returns whether an incident breaks a promise.
+/// A function that returns whether an incident violates a guarantee.
 using PromiseOfIncident = std::function<Promise(const Incident&)>;
 
-/// The records that consumer groups had to process, counted at the end of a run: those processed
-/// once, repeated and skipped, with the causes.
+/// Counts, at the end of a run, the records that consumer groups processed once, repeated or
+/// skipped. Also determines the cause of each repetition and each skip.
 ///
-/// The position at which a consumer takes a partition over is compared with the commits that may
-/// have been in force then: acknowledged ones, and those whose answer is not known. A record counts
-/// as processed when the application says so (record_processed).
-/// Time and memory are linear in the records processed, but for sorting.
+/// When a consumer takes over a partition, its start position is compared with the commits that
+/// could have been in effect at that time. These are the acknowledged commits and the commits with
+/// an unknown result. A record counts as processed when the application emits record_processed.
+/// Apart from sorting, time and memory are linear in the number of processed records.
 class GroupDelivery {
 public:
-    /// Requires: the ledger outlives this.
+    /// Requires: The ledger must outlive this object.
     explicit GroupDelivery(const state::Ledger& ledger) : ledger_(ledger) {}
 
-    /// The result of one group in one partition.
+    /// The result for one group and one partition.
     struct Part {
         std::string group;
         std::string partition;
         Repeats repeats = {};
         Skips skips = {};
-        /// Null if the group is of no pipeline. Of a pipeline the committed results count: an input
-        /// is repeated if it has two, and skipped if it has none.
+        /// Null if the group does not belong to a pipeline. For a pipeline, we count committed
+        /// results: an input is repeated if it has two results, and skipped if it has no result.
         const PipelineSetup* pipeline = nullptr;
         WrongFolds wrong_folds = {};
-        /// The consumer that has the partition at the end, and since when. Empty if none does.
+        /// The consumer that owns the partition at the end of the run, and the event that assigned
+        /// the partition. The name is empty if the partition has no owner.
         std::string owner = {};
         sim::EventId owned_since = state::kNoEvent;
-        /// The time that the owner needs for a record, if the group is behind only because its
-        /// application is slow: the owner has processed new records up to the end of the run.
+        /// The time that the owner needs to process one record. Set only if the group is behind
+        /// because its application is slow, which means that the owner was still processing new
+        /// records at the end of the run.
         std::optional<sim::Duration> slow_interval = std::nullopt;
 
-        /// Returns true if records are left, and the group does not get on with them.
+        /// Returns true if unprocessed records remain and the group is not making progress.
         bool is_stalled() const { return skips.behind > 0 && !slow_interval; }
     };
-    /// Returns a result for each partition that a group had to read, even if it never read it.
-    /// Requires: no fact comes between the first call and forget().
+    /// Returns a result for each partition that a group had to read, even if the group never read
+    /// that partition. The results are cached until forget() is called.
+    /// Requires: No event may occur between the first call and forget().
     const std::vector<Part>& parts(const RunState& run) const;
     void forget() {
         is_analysed_ = false;
         parts_.clear();
     }
-    /// Returns the sums of each group, but for those of pipelines.
+    /// Returns the totals for each group that does not belong to a pipeline.
     std::vector<GroupSummary> summaries(const RunState& run,
                                         const PromiseOfIncident& promise_of) const;
 
-    /// Returns the pace of a group or pipeline; an empty one unless it is behind, and only slow.
+    /// Returns the backlog of a group or a pipeline. The result is empty unless the group is behind
+    /// only because it is slow.
     Backlog backlog_of(std::string_view group, const RunState& run) const;
 
 private:
@@ -76,23 +80,26 @@ private:
     mutable std::vector<Part> parts_;
 };
 
-/// Sums up the causes of incidents by their kinds, the one of most records first.
+/// Groups the incidents by the kind of their cause. The cause that affects the most records comes
+/// first.
 std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
                                   const state::Ledger& ledger, const PromiseOfIncident& promise_of);
 
 Violation violation_of(const Incident& incident, const RunState& run);
-/// Returns the doubt about the records of a part that its group has yet to process.
+/// Returns a doubt (an undecided result) for the records in `part` that the group has not processed
+/// yet.
 Violation doubt_about(const GroupDelivery::Part& part);
 
-/// Adds the records that groups skipped, or those that they repeated.
+/// Adds violations for the records that groups skipped or repeated. `anomaly` selects which of the
+/// two cases is checked.
 void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery& delivery,
                   const RunState& run);
 
-/// Adds the inputs of pipelines that have not exactly one committed result, and the results with a
-/// wrong fold.
+/// Adds violations for the pipeline inputs that do not have exactly one committed result. Also adds
+/// violations for results that have a wrong fold (the digest of all inputs with the same key).
 void check_pipelines(Findings& findings, const GroupDelivery& delivery, const RunState& run);
 
-/// Returns the sums of each pipeline, in the order of RunConfig::pipelines.
+/// Returns the totals for each pipeline, in the order of RunConfig::pipelines.
 std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& delivery,
                                                     const RunState& run,
                                                     const PromiseOfIncident& promise_of);

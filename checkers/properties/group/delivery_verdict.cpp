@@ -13,7 +13,8 @@ namespace assize::checkers {
 namespace {
 
 /// Returns the event that committed the first skipped record, or kNoEvent. An unclean election can
-/// commit a record long after its append, at an offset that the group has passed in another log.
+/// commit a record long after its append. By then, the group may have passed that offset in the
+/// previous leader's log.
 sim::EventId commit_of_skipped(const Incident& incident, const state::Ledger& ledger) {
     const std::uint32_t written =
         location_of(ledger, incident.send, incident.partition, incident.first).written;
@@ -21,13 +22,13 @@ sim::EventId commit_of_skipped(const Incident& incident, const state::Ledger& le
                                        : ledger.logs().written()[written].committed;
 }
 
-/// Returns the deletion of the topic of a partition, or kNoEvent.
+/// Returns the event that deleted the partition's topic, or kNoEvent.
 sim::EventId deletion_of_topic(std::uint32_t partition, const state::Ledger& ledger) {
     const auto* deletion = ledger.logs().at(partition).topic_deletion();
     return deletion ? deletion->event : state::kNoEvent;
 }
 
-/// Returns the event with which a group repeated the records, or went on behind them.
+/// Returns the event at which a group repeated the records or moved past them.
 sim::EventId time_of(const Incident& incident, const RunState& run) {
     sim::EventId at = std::max(incident.again, incident.began);
     if (incident.transaction != state::kNoNumber)
@@ -35,12 +36,14 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
     if (at == state::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
         at = incident.one->first_delivery_above(incident.last);
     }
-    // No consumer began behind the commit, and none can read the records after their deletion.
+    // No consumer has started at the committed offset. The records count as skipped when the topic
+    // is deleted, because no consumer can read them afterwards.
     if (at == state::kNoEvent && incident.anomaly == GroupAnomaly::kSkipped && incident.request) {
         at = deletion_of_topic(incident.partition, run.ledger());
     }
     if (at == state::kNoEvent) return run.last_event();
-    // A record may be written at an offset that the group has passed, and a result may be lost.
+    // The violation may be complete only later. A record can be written at an offset that the group
+    // has already passed, and a result can be lost.
     if (incident.anomaly == GroupAnomaly::kSkipped) {
         at = std::max(
             {at, last_change_of(incident.send, run), commit_of_skipped(incident, run.ledger())});
@@ -48,7 +51,8 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
     return std::max(at, last_change_of(incident.result, run));
 }
 
-/// Returns why records were repeated although their offset was committed. Empty if it was not.
+/// If records were repeated although their offset had been committed, returns what happened to the
+/// committed offset. Otherwise, returns an empty string.
 std::string fate_of_commit(const Incident& incident, const std::string& group,
                            const RunState& run) {
     switch (incident.kind) {

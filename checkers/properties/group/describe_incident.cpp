@@ -16,7 +16,7 @@ using state::ReadSpanEnd;
 
 namespace {
 
-/// The words of the sentences about one incident.
+/// The names and phrases that are used in the description of one incident.
 struct Words {
     Words(const Incident& incident, const Ledger& ledger)
         : partition(ledger.partition_name(incident.partition)),
@@ -66,7 +66,7 @@ std::string_view how_it_ended(const ReadSpan* read_span) {
     return "was replaced";
 }
 
-/// Returns the role of the end of a read span in an incident.
+/// Returns the label for the witness step at which a consumer stopped reading the partition.
 std::string_view role_of_end(CauseKind kind) {
     switch (kind) {
         case CauseKind::kCrashBeforeCommit:
@@ -190,7 +190,8 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
     const auto add = [&](sim::EventId event, std::string_view role) {
         steps.push_back({event, std::string(role)});
     };
-    // Reports show the event itself beside the role: the role says what it means here.
+    // Reports print each event next to its role, so the role only needs to say why the event
+    // matters.
     add(incident.processed, repeated ? "the first time" : "delivered");
     if (const state::CommitRequest* request = incident.request) {
         const bool is_passed = request->offset > incident.first;

@@ -9,11 +9,11 @@
 
 namespace assize::checkers {
 
-/// Returns the cause of an incident in a sentence without a full stop: "consumer-2 crashed after it
-/// had processed orders-0@41..48 and before it committed".
+/// Returns the cause of an incident as a sentence without a full stop. For example: "consumer-2
+/// crashed after it had processed offsets 41 to 48 of orders-0 and before it committed".
 std::string cause_in_words(const Incident& incident, const state::Ledger& ledger);
 
-/// Returns the events that prove it, at most seven, in order of time.
+/// Returns up to seven events that show how the incident happened, in chronological order.
 std::vector<WitnessStep> witness_of(const Incident& incident);
 
 /// Describes an incident in a verdict: summary, expected, observed, witness and subjects.

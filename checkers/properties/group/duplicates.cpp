@@ -20,13 +20,17 @@ using state::ReadSpanEnd;
 
 namespace {
 
-/// The commits that could have kept the next owner from beginning so early.
+/// The commits that could have prevented the next owner from repeating records.
 struct CommitsBetween {
-    const CommitRequest* in_force = nullptr;    // The last one that was acknowledged in time.
-    const CommitRequest* highest = nullptr;     // The highest that was.
-    const CommitRequest* refused = nullptr;     // Of the consumer that had processed the records:
-    const CommitRequest* unanswered = nullptr;  // the highest of each.
-    const CommittedOffset* written = nullptr;   // The last one that a coordinator had written.
+    /// The last commit that was acknowledged before the next owner's position was determined.
+    const CommitRequest* in_force = nullptr;
+    /// The highest commit that was acknowledged before the next owner's position was determined.
+    const CommitRequest* highest = nullptr;
+    /// The previous owner's highest commit that was rejected.
+    const CommitRequest* refused = nullptr;
+    /// The previous owner's highest commit that received no response in time.
+    const CommitRequest* unanswered = nullptr;
+    const CommittedOffset* written = nullptr;  // The last commit that a coordinator had written.
 };
 
 void keep_higher(const CommitRequest*& highest, const CommitRequest& request) {
@@ -59,7 +63,8 @@ public:
     explicit RepeatSearch(const GroupPartition& history) : history_(history) {}
 
     Repeats search() {
-        // Merges the read spans by time: the event of the next record of each, and its index.
+        // Merges the read spans in chronological order. The key is the event of a span's next
+        // record and the index of the span. The value is the index of that record.
         std::map<std::pair<sim::EventId, std::size_t>, std::size_t> next;
         for (std::size_t i = 0; i < history_.processed.size(); ++i) {
             if (!history_.processed[i]->empty())
@@ -84,7 +89,8 @@ private:
         Processed known = found_.offsets.get(now.offset);
         CHECKER_ASSERT(known.last <= now.event,
                        "records are taken in the order of their processing");
-        if (known.times == 0 || known.send != now.send) {  // Another record, after a truncation.
+        // After a truncation, an offset can hold a different record.
+        if (known.times == 0 || known.send != now.send) {
             known = {.send = now.send, .times = 0};
             found_.records += 1;
         } else {
@@ -137,7 +143,8 @@ private:
         }
         Incident by_commit = found;
         blame_commit(by_commit, former, stretch);
-        // An offset that went back may be out of range. Then the reset only follows from that.
+        // If the committed offset decreased, it can be out of range and cause a reset. In that
+        // case, the decrease is the real cause.
         const bool went_back = by_commit.kind == CauseKind::kOffsetWentBack &&
                                stretch.set_by() == PositionReason::kReset && stretch.replaces_turn;
         if (went_back || !was_moved(stretch)) return by_commit;
@@ -197,8 +204,10 @@ private:
 
     const GroupPartition& history_;
     Repeats found_;
-    std::map<Key, Incident> incidents_;  // By the two stretches, and the kind of the cause.
-    const Stretch* former_ = nullptr;    // The stretches that `between_` is about.
+    /// Keyed by the indexes of the two stretches and by the kind of cause.
+    std::map<Key, Incident> incidents_;
+    /// `between_` caches the result for the stretches `former_` and `later_`.
+    const Stretch* former_ = nullptr;
     const Stretch* later_ = nullptr;
     CommitsBetween between_;
 };

@@ -10,62 +10,73 @@
 
 namespace assize::checkers {
 
-/// The kind of cause for which a group repeats or skips records. The names are a contract
-/// (docs/reports.md).
+/// The reason why a group repeated or skipped records. Do not change the names, because they are
+/// part of the report format (docs/reports.md).
 enum class CauseKind : std::uint8_t {
-    // Repeated records: the next owner began before them.
-    kCrashBeforeCommit,  // The consumer died after it had processed them and before it committed.
+    // Causes of repeated records. In these cases, the next owner started before the records.
+    /// The consumer died after it processed the records but before it committed.
+    kCrashBeforeCommit,
     kMovedBeforeCommit,  // The partition moved before the consumer committed.
     kNeverCommits,       // The group commits no offsets.
-    kCommitRefused,      // The consumer's commit was refused.
-    kCommitUnanswered,   // The consumer's commit got no answer in time.
-    kZombie,             // The consumer processed them after another had taken the partition over.
-    kOffsetLost,         // The committed offset is gone though it was acknowledged.
-    kOffsetExpired,      // It expired.
-    kOffsetDeleted,      // It was deleted.
-    kOffsetWentBack,     // A lower offset was committed afterwards.
-    kPositionSetBack,    // A seek, a truncated log, or a position out of range.
-    kReadAgain,          // None of these: the same consumer processed them twice.
-    // Skipped records: the next owner began after them.
+    kCommitRefused,      // The consumer's commit was rejected.
+    kCommitUnanswered,   // The consumer's commit received no response in time.
+    /// The consumer processed the records after another consumer had taken over the partition.
+    kZombie,
+    kOffsetLost,      // The committed offset was lost although it had been acknowledged.
+    kOffsetExpired,   // The committed offset expired.
+    kOffsetDeleted,   // The committed offset was deleted.
+    kOffsetWentBack,  // A lower offset was committed afterwards.
+    /// The position moved back because of a seek, a truncated log, or an out-of-range position.
+    kPositionSetBack,
+    kReadAgain,  // The same consumer processed the records twice, and no other cause applies.
+    // Causes of skipped records. In these cases, the next owner started after the records.
     kCommitBeforeProcessing,  // The offset was committed before the records were processed.
-    kCommitAhead,             // An offset was committed above all that was delivered.
-    kCommittedFromOutside,    // Somebody who is no member of the group committed the offset.
-    kNoOffset,                // There was no committed offset: auto.offset.reset=latest.
-    kOutOfRange,              // The position was out of range: auto.offset.reset=latest.
-    kPositionMoved,           // A seek, or a truncated log.
-    kNotProcessed,            // They were delivered, and later ones were processed.
-    kNotDelivered,            // Later ones were delivered.
-    // Inputs of pipelines, with two committed results or none.
-    kTornTransaction,  // Of the result and the offset, a transaction committed only one.
-    kResultAborted,    // The offset was committed outside of the transaction that was aborted.
-    kResultLost,       // The result is in no log.
-    kResultTwice,      // The result is in the log twice.
+    kCommitAhead,             // The committed offset was beyond all delivered records.
+    kCommittedFromOutside,    // A client that is not a member of the group committed the offset.
+    kNoOffset,                // There was no committed offset, so auto.offset.reset=latest applied.
+    kOutOfRange,              // The position was out of range, so auto.offset.reset=latest applied.
+    kPositionMoved,           // The position moved because of a seek or a truncated log.
+    kNotProcessed,            // The records were delivered, but only later records were processed.
+    kNotDelivered,            // Only later records were delivered.
+    // Causes for pipeline inputs that have two committed results or no committed result.
+    kTornTransaction,  // A transaction committed either the result or the offset, but not both.
+    /// The transaction was aborted, but the offset was committed outside of the transaction.
+    kResultAborted,
+    kResultLost,   // The result is not in any log.
+    kResultTwice,  // The result is in the log twice.
 };
 ENUM_NAMES(CauseKind);
 
-/// Records of one partition that a group repeated or skipped for one cause.
+/// A set of records in one partition that a group repeated or skipped for the same reason.
 struct Incident {
     GroupAnomaly anomaly;
     CauseKind kind;
     std::uint32_t group;
     std::uint32_t partition;
-    std::int64_t first;  // The lowest of their offsets ...
-    std::int64_t last;   // ... and the highest.
+    std::int64_t first;  // The lowest offset of the records.
+    std::int64_t last;   // The highest offset of the records.
     std::int64_t records = 0;
-    state::SendRef send = {};  // Of the first record.
-    /// The read span of the consumer that had processed them, or was to process them. May be null.
+    state::SendRef send = {};  // The send of the first record.
+    /// The read span of the consumer that had processed the records, or that should have processed
+    /// them. May be null.
     const state::ReadSpan* one = nullptr;
-    /// The read span that began before or after them. Null: none did.
+    /// The read span of the consumer that then started before or after the records. Null if no
+    /// consumer did.
     const state::ReadSpan* other = nullptr;
-    const state::CommitRequest* request = nullptr;    // The commit that is to blame, if any.
-    const state::CommittedOffset* written = nullptr;  // The same, as a coordinator wrote it.
-    sim::EventId processed = state::kNoEvent;         // The first record, the first time ...
-    sim::EventId again = state::kNoEvent;             // ... and the second.
-    sim::EventId began = state::kNoEvent;             // When `other` got its position ...
-    std::int64_t began_at = 0;                        // ... and which.
-    std::optional<model::PositionReason> position_by = std::nullopt;  // What set that position.
-    state::SendRef result = {};  // Of a pipeline: the last result of the first input ...
-    std::uint32_t transaction = state::kNoNumber;  // ... and its transaction.
+    /// The commit request that caused the incident, if any.
+    const state::CommitRequest* request = nullptr;
+    /// The committed offset as the coordinator wrote it.
+    const state::CommittedOffset* written = nullptr;
+    /// The event at which the first record was processed for the first time.
+    sim::EventId processed = state::kNoEvent;
+    /// The event at which the first record was processed again.
+    sim::EventId again = state::kNoEvent;
+    sim::EventId began = state::kNoEvent;  // The event at which `other` got its position.
+    std::int64_t began_at = 0;             // The position that `other` got.
+    /// The reason why `other` got this position.
+    std::optional<model::PositionReason> position_by = std::nullopt;
+    state::SendRef result = {};  // For a pipeline, the last result of the first input.
+    std::uint32_t transaction = state::kNoNumber;  // The transaction that contains `result`.
 };
 
 }  // namespace assize::checkers

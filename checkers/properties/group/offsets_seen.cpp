@@ -16,7 +16,7 @@ using model::PositionReason;
 using state::CommitRequest;
 using state::ReadSpan;
 
-/// The commits of one group in one partition, as its members saw them.
+/// The commits of one group for one partition, as the members of the group observed them.
 class SeenCommits {
 public:
     SeenCommits(Findings& findings, const RunState& run, std::uint32_t group,
@@ -69,7 +69,7 @@ public:
                 source = &each;
         }
         if (source && source->began >= acknowledged->began) return;
-        // A commit without an answer may take effect at any later time.
+        // A commit that received no response can take effect at any later time.
         if (source && !(source->ok() && source->ended < acknowledged->began)) {
             return check_decrease(*acknowledged, *source, answer.event);
         }
@@ -125,7 +125,8 @@ void OffsetsOfOperator::on_event(const Events& event) {
     if (!event.emitter) return;
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->api != "OffsetFetch" || sent->side != model::MessageSide::kRequest) return;
-        // Concurrent readers can have the same correlation id. The earlier request asks for less.
+        // Concurrent readers can use the same correlation id. We keep the earlier request, because
+        // the check is less strict for an earlier request.
         callers_[event.emitter->process].open.try_emplace({sent->peer, sent->correlation_id},
                                                           event.id);
     } else if (const auto* got = event.as<model::MessageReceived>()) {

@@ -13,21 +13,24 @@
 
 namespace assize::checkers {
 
-/// Adds the violations of group.offsets-survive or group.commit-monotonic that members see, for
-/// runs without facts of coordinators: they are told that a lower offset is committed after a
-/// higher one, or begin at another offset than the last acknowledged one and those that may have
-/// followed.
+/// Adds the violations of group.offsets-survive or group.commit-monotonic that the members of a
+/// group can observe. This function is used for runs that have no events from coordinators.
+///
+/// There are two kinds of violations. A commit of a lower offset succeeds after a commit of a
+/// higher offset. Or a member starts at an offset that matches neither the last acknowledged commit
+/// nor a commit that may have followed it.
 void add_offsets_seen_by_members(Findings& findings, const RunState& run);
 
-/// The committed offsets that the operator gets (read_offsets). In a run without facts of
-/// coordinators it states them itself, right after each response.
+/// Collects the committed offsets that the operator fetches with read_offsets. If the run has no
+/// events from coordinators, the operator emits these offsets itself, directly after each response.
 class OffsetsOfOperator {
 public:
     using Events =
         EventOf<model::MessageSent, model::MessageReceived, model::CommittedOffsetFetched>;
 
     void on_event(const Events& event);
-    /// Adds the responses that are older than a commit that was acknowledged before their request.
+    /// Adds a violation for each stale response. A response is stale if its offset is older than a
+    /// commit that was acknowledged before the request was sent.
     void add_stale(Findings& findings, const RunState& run) const;
 
     struct Answer {
@@ -39,12 +42,14 @@ public:
 
 private:
     struct Caller {
-        std::map<std::pair<sim::HostId, std::int32_t>, sim::EventId> open = {};  // OffsetFetch.
-        sim::EventId answered{0};  // The request of the last response.
+        /// The OffsetFetch requests in flight, keyed by peer and correlation id.
+        std::map<std::pair<sim::HostId, std::int32_t>, sim::EventId> open = {};
+        sim::EventId answered{0};  // The event that sent the request for the most recent response.
     };
 
     std::map<sim::ProcessId, Caller> callers_;
-    /// By group and partition. Only the last of equal answers in a row is kept.
+    /// The responses for each group and partition. If consecutive responses are equal, only the
+    /// last response is kept.
     std::map<std::pair<std::string, std::string>, std::vector<Answer>> answers_;
 };
 

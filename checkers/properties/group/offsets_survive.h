@@ -16,7 +16,7 @@
 
 namespace assize::checkers {
 
-/// A response that is older than an acknowledged commit.
+/// An OffsetFetch response whose offset is older than an acknowledged commit.
 struct StaleFetch {
     std::string group;
     std::string partition;
@@ -24,15 +24,16 @@ struct StaleFetch {
     std::optional<std::int64_t> fetched;
     std::int32_t coordinator_epoch;
     bool require_stable;
-    std::int64_t high_watermark;  // Of the coordinator, before the response.
+    std::int64_t high_watermark;  // The coordinator's high watermark before the response.
     std::string coordinator;
     sim::EventId event;
 };
 
 Violation violation_of(const StaleFetch& stale);
 
-/// group.offsets-survive: after a commit was acknowledged to a consumer, each OffsetFetch returns
-/// that offset or a later commit, until it expires or is deleted.
+/// Checks group.offsets-survive: after a commit has been acknowledged to a consumer, every
+/// OffsetFetch must return that offset or the offset of a later commit. This applies until the
+/// offset expires or is deleted.
 /// Source: `offset_fetch_returns_last_commit` and `committed_offset_is_returned`;
 /// docs/kafka/rules.md#coordinators.
 class OffsetsSurvive final : public PropertyChecker {
@@ -41,7 +42,8 @@ public:
                               EventOf<model::CommittedOffsetFetched, model::HighWatermarkMoved,
                                       model::LogLoaded, model::CoordinatorLoaded>>;
 
-    /// Requires: the arguments outlive this object, and handle each event before it does.
+    /// Requires: The arguments must outlive this object, and must receive each event before this
+    /// object does.
     OffsetsSurvive(const sim::Trace& trace, const state::Ledger& ledger, const WhiteBox& box)
         : trace_(trace), ledger_(ledger), box_(box) {}
 
@@ -52,7 +54,7 @@ public:
 private:
     /// The high watermark of a replica of __consumer_offsets.
     struct HighWatermark {
-        std::int64_t before = 0;  // At any time before `since`.
+        std::int64_t before = 0;  // The high watermark just before the time `since`.
         std::int64_t now = 0;
         sim::Instant since = sim::Instant::origin();
     };

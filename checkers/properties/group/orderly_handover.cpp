@@ -17,10 +17,10 @@ Findings check_orderly_handover(const RunState& run, const GroupDelivery& groups
     for (const GroupDelivery::Part& part : groups.parts(run)) {
         if (part.pipeline) continue;
         for (const Incident& each : part.repeats.incidents) {
-            // This kind means that the member never asked to commit the records.
+            // kMovedBeforeCommit means that the member never tried to commit the records.
             if (each.kind != CauseKind::kMovedBeforeCommit || !is_handed_over(*each.one)) continue;
-            // A member that its coordinator has removed may give the partition back unaware of
-            // that.
+            // If the coordinator has removed a member, the next owner can start before the member
+            // notices and gives up the partition. That is not an orderly handover.
             if (each.began < each.one->over) continue;
             findings.violations.push_back(violation_of(each, run));
         }

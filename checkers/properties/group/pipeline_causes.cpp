@@ -19,8 +19,9 @@ using state::Transformation;
 
 namespace {
 
-/// Returns the send with the last result of an input that was made at that event, or at any if it
-/// is kNoEvent. Unknown if there is none.
+/// Returns the send that contains the last result for the input at `offset`. Only results created
+/// at the event `made_at` count, unless `made_at` is kNoEvent. Returns an unknown SendRef if there
+/// is no such result.
 SendRef last_result(const GroupPartition& history, const Ledger& ledger, std::int64_t offset,
                     sim::EventId made_at) {
     SendRef found;
@@ -39,7 +40,7 @@ SendRef last_result(const GroupPartition& history, const Ledger& ledger, std::in
     return found;
 }
 
-/// Returns the outcome of the offset that a transaction had for the partition.
+/// Returns the outcome of the offset commit that the transaction contained for this partition.
 TransactionFate fate_of_offset(const GroupPartition& history, std::uint32_t transaction) {
     TransactionFate fate = TransactionFate::kNone;
     for (const CommitRequest& request : history.commits->requests) {

@@ -6,8 +6,9 @@
 
 namespace assize::checkers {
 
-/// Names the transaction of a repeated or skipped input of a pipeline. Replaces the cause if the
-/// transaction was torn, or was aborted though the offset is committed, or if the result is lost.
+/// Stores in `incident` the transaction of a pipeline input that was repeated or skipped. Also
+/// replaces the cause if the transaction was only partly committed, if the transaction was aborted
+/// although the offset was committed, or if the result was lost or written twice.
 void explain_by_transaction(Incident& incident, const GroupPartition& history,
                             const state::Ledger& ledger);
 

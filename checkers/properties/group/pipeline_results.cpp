@@ -29,7 +29,7 @@ struct CommittedResult {
     const ReadSpan* read_span;
 };
 
-/// Returns the committed results, by the offset of their input.
+/// Returns the committed results, sorted by the offset of their input.
 std::vector<CommittedResult> committed_results(const GroupPartition& history,
                                                const Ledger& ledger) {
     std::vector<CommittedResult> results;
@@ -89,7 +89,7 @@ void take_results(GroupPartition& history, const Ledger& ledger) {
 
 WrongFolds find_wrong_folds(const GroupPartition& history, const Ledger& ledger) {
     const std::vector<CommittedResult> results = committed_results(history, ledger);
-    std::map<std::uint32_t, state::Fold> folds;  // By key.
+    std::map<std::uint32_t, state::Fold> folds;  // The fold for each record key.
     WrongFolds wrong;
     auto next = results.begin();
     const auto& rows = ledger.record_index().offsets(history.partition);

@@ -9,32 +9,33 @@
 
 namespace assize::checkers {
 
-/// Returns how many copies of a result its readers get: those in the log that are in no transaction
-/// or in a committed one.
+/// Returns the number of copies of a result that readers receive. A copy counts if it is in the
+/// log, and is either non-transactional or part of a committed transaction.
 std::int64_t committed_copies(const state::Ledger& ledger, state::SendRef result);
 
-/// Sets which inputs the application of a pipeline processed: those that have a committed result,
-/// once for each copy of it.
+/// Stores in `history` which inputs a pipeline has processed. An input counts as processed once for
+/// each committed copy of its result.
 void take_results(GroupPartition& history, const state::Ledger& ledger);
 
-/// The committed results of a partition whose fold is not that of all inputs of their key, in the
-/// order of the log.
+/// The committed results for one partition that have a wrong fold. A fold is a digest of all inputs
+/// with the same key, in log order.
 struct WrongFolds {
     struct Case {
-        std::int64_t offset;  // Of the input.
+        std::int64_t offset;  // The offset of the input.
         state::SendRef input;
         state::SendRef result;
-        std::string expected;  // "3/00c0ffee00c0ffee"
+        std::string expected;  // The count and the fold, such as "3/00c0ffee00c0ffee".
         std::string observed;
-        sim::EventId event;     // When the result was made.
-        sim::EventId restored;  // The first result of its worker since it got the partition.
+        sim::EventId event;  // The event that created the result.
+        /// The event that created the worker's first result after the partition was assigned.
+        sim::EventId restored;
     };
     std::int64_t count = 0;
     std::optional<Case> first = std::nullopt;
 };
 
-/// Requires: the pipeline began with the first record of the partition, and has seen all that was
-/// deleted since.
+/// Requires: The pipeline must have started at the first record of the partition, and must have
+/// received every record that was deleted later.
 WrongFolds find_wrong_folds(const GroupPartition& history, const state::Ledger& ledger);
 
 }  // namespace assize::checkers

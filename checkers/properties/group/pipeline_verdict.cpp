@@ -27,7 +27,7 @@ void count_inputs(Findings& findings, const PipelinePart& part) {
     findings.exposure["wrong_folds"] += part.wrong_folds.count;
 }
 
-/// Describes an input with two committed results or none.
+/// Describes an input that has two committed results or no committed result.
 void describe_input(PropertyVerdict& verdict, const state::Ledger& ledger,
                     const Incident& incident) {
     tell(verdict, ledger, incident);
@@ -92,7 +92,8 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
                 };
             }
         }
-        // A wrong fold follows from an incident in its own partition.
+        // A repeated or skipped input also causes wrong folds in its partition, so these folds are
+        // not reported separately.
         const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
         if (part.wrong_folds.first && !has_incident)
             wrong_results.push_back(wrong_result_of(part, ledger));

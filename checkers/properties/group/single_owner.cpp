@@ -49,8 +49,9 @@ void SingleOwner::on_view(const EventOf<sim::ProcessStarted, model::MessageSent>
     }
 }
 
-/// The timers of a member begin after its process. A later heartbeat would prove nothing: a
-/// replaced coordinator may have answered it.
+/// Returns true if both consumers started too recently for a timeout to have expired. We measure
+/// from the start of the process, because a member's timers cannot start earlier. A later heartbeat
+/// would prove nothing, because a replaced coordinator may have responded to it.
 bool SingleOwner::are_within_timeouts(const std::string& one, const std::string& other,
                                       sim::Instant at) const {
     if (!of_consumer_protocol_.contains(one) && !of_consumer_protocol_.contains(other))
@@ -101,8 +102,9 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
     }
 }
 
-/// The log of a new coordinator may have a removal that the one before it lacked. The members that
-/// it has are added right after this event.
+/// A new coordinator's log can contain a removal that the previous coordinator did not have. We
+/// therefore mark every member that was ever removed as removed. The members that the new
+/// coordinator has loaded are added again directly after this event.
 void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;
@@ -112,8 +114,8 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
     }
 }
 
-/// The new protocol assigns partitions by topic id, so it does not wait for the owners of an
-/// earlier topic of that name.
+/// The KIP-848 protocol assigns partitions by topic id. It therefore does not wait for the owners
+/// of an earlier topic that had the same name.
 void SingleOwner::on(const model::TopicCreated& fact) {
     for (auto& [id, group] : groups_) {
         if (group.is_classic) continue;

@@ -16,17 +16,17 @@
 
 namespace assize::checkers {
 
-/// group.single-owner: no two current members of a group own a partition at the same time, from its
-/// assignment to its revocation.
+/// Checks group.single-owner: two current members of a group must never own a partition at the same
+/// time. A member owns a partition from its assignment until its revocation.
 ///
-/// A consumer is no longer a current member after its coordinator has removed it, and in a classic
-/// group after it missed a generation. It may not have noticed yet, but its commits are rejected.
-/// Such zombies are counted, and are no violation. Source: `one_member_per_partition` and
-/// `one_consumer_per_partition`.
+/// A consumer stops being a current member when its coordinator removes it. In a classic group,
+/// this also happens when the consumer misses a generation. The consumer may not have noticed yet,
+/// but its commits are rejected. Such a zombie is counted but is not a violation.
 ///
-/// Without the facts of coordinators, two owners are current members if they have the same
-/// generation, or if one uses the protocol of KIP-848 and both started so recently that none of
-/// their timeouts can have expired.
+/// If the run has no events from coordinators, two owners count as current members in two cases.
+/// Either they have the same generation, or one of them uses the KIP-848 protocol and both started
+/// too recently for any of their timeouts to have expired.
+/// Source: `one_member_per_partition` and `one_consumer_per_partition`.
 class SingleOwner final : public PropertyChecker {
 public:
     using Events = EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
@@ -34,12 +34,14 @@ public:
                            model::GroupMemberAdded, model::GroupStateChanged,
                            model::CoordinatorLoaded, model::MemberAssigned, model::TopicCreated>;
 
-    /// Requires: the arguments outlive this object; `box` handles each event before it does.
+    /// Requires: The arguments must outlive this object. `box` must receive each event before this
+    /// object does.
     SingleOwner(const sim::Trace& trace, const RunConfig& setup, const WhiteBox& box)
         : trace_(trace), setup_(setup), box_(box) {}
 
     void on_event(const Events& event);
-    /// Takes the facts that stand in for those of coordinators. Only for runs without nodes.
+    /// Handles the client events that replace the events from coordinators. Called only in runs
+    /// that have no events from the nodes.
     void on_view(const EventOf<sim::ProcessStarted, model::MessageSent>& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
@@ -52,16 +54,18 @@ private:
         sim::EventId assigned_at{0};
         sim::EventId assigned_before{0};  // The previous assignment to the same consumer.
     };
-    using Owners = std::map<std::string, Owner>;  // By consumer.
+    using Owners = std::map<std::string, Owner>;  // Keyed by consumer.
     struct Group {
         bool is_classic = true;
         std::int32_t coordinator_epoch = -1;
-        std::string coordinator = {};                    // The process that has it in that epoch.
-        std::set<std::string> former_coordinators = {};  // What they decide has no effect.
+        /// The process that coordinates the group in `coordinator_epoch`.
+        std::string coordinator = {};
+        /// The decisions of these processes have no effect.
+        std::set<std::string> former_coordinators = {};
         std::map<std::string, Owners> partitions = {};
-        std::set<std::string, std::less<>> removed = {};  // Member ids.
+        std::set<std::string, std::less<>> removed = {};  // The ids of the removed members.
         std::set<std::string, std::less<>> ever_removed = {};
-        /// The last assignment of a partition to a consumer.
+        /// The most recent assignment for each pair of partition and consumer.
         std::map<std::pair<std::string, std::string>, sim::EventId> assignments = {};
     };
     struct Case {
@@ -70,7 +74,8 @@ private:
         std::pair<std::string, Owner> one;
         std::pair<std::string, Owner> other;
         sim::EventId event;
-        bool is_by_timeouts = false;  // Only they show that both are members.
+        /// True if only the timeouts prove that both owners are still members.
+        bool is_by_timeouts = false;
     };
 
     void on(const model::PartitionAssigned& fact, const sim::Event& event);
@@ -94,8 +99,8 @@ private:
     std::vector<Case> cases_;
     std::int64_t assigned_ = 0;
     std::int64_t zombies_ = 0;
-    // From on_view():
-    std::set<std::string> of_consumer_protocol_;  // Processes.
+    // on_view() sets the following fields.
+    std::set<std::string> of_consumer_protocol_;  // The processes that use the KIP-848 protocol.
     bool was_instance_fenced_ = false;
 };
 

@@ -53,7 +53,8 @@ public:
             if (row.compacted_elsewhere && passed_after_cleaning(history_.stretches[*last], offset))
                 return;
             const state::Logs::Deletion* deletion = log().deletion_of(offset);
-            // Without a deletion it was compacted: a later record has its key.
+            // If no deletion covers the offset, compaction removed the record because a later
+            // record has the same key.
             if (row.fate == OffsetFate::kDeleted && (!deletion || row.compacted_elsewhere)) return;
             if (deletion && !was_passed(offset, *last, *deletion)) {
                 found_.never_seen += 1;
@@ -67,7 +68,8 @@ public:
     }
 
 private:
-    /// Notes the stretches after which no other began as low, the last one first.
+    /// Fills `last_`, newest stretch first. A stretch is a period in which a consumer read
+    /// continuously. A stretch is included if all later stretches started at higher offsets.
     void note_last_stretches() {
         for (std::size_t i = history_.stretches.size(); i-- > 0;) {
             const std::int64_t begin = history_.stretches[i].begin;
@@ -90,8 +92,9 @@ private:
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
     }
 
-    /// Returns the stretch with which the group went on behind the offset, or null. A former owner
-    /// may still have set its position back when the next owner had begun.
+    /// Returns the stretch in which the group continued after `offset`, or null. This stretch is
+    /// not always the next stretch in time, because a former owner can still move its position back
+    /// after the next owner has started.
     const Stretch* after(std::size_t stretch, std::int64_t offset) const {
         const std::vector<Stretch>& all = history_.stretches;
         if (stretch + 1 < all.size()) return &all[stretch + 1];
@@ -107,8 +110,9 @@ private:
 
     const state::Logs::Partition& log() const { return ledger_.logs().at(history_.partition); }
 
-    /// Returns true if a consumer read past an offset without getting its record, after a cleaner
-    /// had run there. An earlier one may have got the record, and died before it processed it.
+    /// Returns true if a consumer read past the offset without receiving its record, and the log
+    /// cleaner had already cleaned that offset. An earlier consumer may have received the record
+    /// and died before processing it.
     bool passed_after_cleaning(const Stretch& stretch, std::int64_t offset) const {
         if (stretch.end <= offset) return false;
         for (const Delivery& each : stretch.read_span->deliveries) {
@@ -119,7 +123,8 @@ private:
         return false;
     }
 
-    /// Whether the group had been given a record, or had gone on behind it, before it was deleted.
+    /// Returns true if the group had received the record, or had moved past it, before the record
+    /// was deleted.
     bool was_passed(std::int64_t offset, std::size_t last,
                     const state::Logs::Deletion& deletion) const {
         const Stretch* next = after(last, offset);
@@ -151,7 +156,8 @@ private:
         add(found, last);
     }
 
-    /// The group began behind the record. It skipped it if it was running when that was sent.
+    /// Handles a record before the position at which the group started. The record counts as
+    /// skipped if the group was already running when the record was sent.
     void look_before_start(std::int64_t offset, const OffsetRow& row) {
         const bool is_deleted = row.fate == OffsetFate::kDeleted && log().deletion_of(offset);
         if (row.fate != OffsetFate::kRead && !is_deleted) return;
@@ -180,8 +186,10 @@ private:
         incident.records += 1;
     }
 
-    /// No consumer began again behind the record. It is still to come if its consumer reads on, or
-    /// if the next one will begin before it.
+    /// Handles an unprocessed record after which no other consumer has started. Returns true and
+    /// sets the cause if the record was skipped. Returns false if the record can still be
+    /// processed, because the current consumer continues to read or the next consumer will start
+    /// before the record.
     bool explain_last(Incident& found, const Stretch& stretch,
                       const std::optional<FirstDelivery>& given) const {
         const ReadSpan& read_span = *stretch.read_span;
@@ -221,8 +229,9 @@ private:
         }
     }
 
-    /// Returns the commit that had the next consumer begin where it did, if it was one of the
-    /// group: the last one of that offset, or else the last one above the record.
+    /// Returns the group's commit that determined the start position of `next`, or null. This is
+    /// the last commit of exactly that position. If no such commit exists, it is the last commit
+    /// above `offset`.
     const CommitRequest* request_before(const Stretch& next, std::int64_t offset) {
         if (request_of_ != &next) {
             request_of_ = &next;
@@ -243,7 +252,7 @@ private:
 
     void note_last_commit() {
         for (const CommitRequest& request : history_.commits->requests) {
-            // Later ones may be for the next topic of that name.
+            // Commits after the deletion can belong to a new topic with the same name.
             if (log().topic_deletion() && request.began > log().topic_deletion()->event) return;
             if (request.ok()) last_commit_ = &request;
         }
@@ -265,12 +274,15 @@ private:
     const ProcessedOffsets& processed_;
     const ReadSpan* const final_read_ = ledger_.read_spans().final_of(history_.partition);
     Skips found_;
-    std::map<Key, Incident> incidents_;  // By the last stretch, and the kind of the cause.
-    std::vector<std::size_t> last_;      // Stretches, whose begins get lower.
+    /// Keyed by the index of the last stretch and by the kind of cause.
+    std::map<Key, Incident> incidents_;
+    std::vector<std::size_t> last_;  // Indexes of stretches, sorted by decreasing start offset.
     state::OffsetMap<FirstDelivery> given_;
-    std::vector<std::optional<state::Processing>> highest_;  // By read span.
-    const CommitRequest* last_commit_ = nullptr;             // That was acknowledged.
-    const Stretch* request_of_ = nullptr;  // The stretch that `request_` is about.
+    /// The highest processed record in each read span.
+    std::vector<std::optional<state::Processing>> highest_;
+    const CommitRequest* last_commit_ = nullptr;  // The last acknowledged commit.
+    /// `request_` caches the result of request_before() for this stretch.
+    const Stretch* request_of_ = nullptr;
     const CommitRequest* request_ = nullptr;
 };
 

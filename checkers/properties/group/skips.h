@@ -11,17 +11,18 @@ namespace assize::checkers {
 
 /// The records of a partition that a group has not processed.
 struct Skips {
-    std::int64_t skipped = 0;       // The group has passed them.
-    std::int64_t never_seen = 0;    // They were deleted before the group read them.
-    std::int64_t expired = 0;       // Of these, the records that retention deleted.
-    std::int64_t before_start = 0;  // The group began behind them.
-    std::int64_t behind = 0;        // The group has yet to come to them.
-    std::int64_t behind_from = 0;   // The first of these.
+    std::int64_t skipped = 0;       // Records that the group moved past without processing them.
+    std::int64_t never_seen = 0;    // Records that were deleted before the group read them.
+    std::int64_t expired = 0;       // The part of `never_seen` that retention deleted.
+    std::int64_t before_start = 0;  // Records before the position at which the group started.
+    std::int64_t behind = 0;        // Records that the group has not reached yet.
+    std::int64_t behind_from = 0;  // The offset of the first record that the group has not reached.
     std::vector<Incident> incidents = {};
 };
 
-/// Finds them, and of each skipped record the cause: why the next consumer began behind it.
-/// Requires: the history outlives the result.
+/// Finds the records that a group has not processed. For each skipped record, determines why the
+/// next consumer started after the record.
+/// Requires: The history must outlive the result.
 Skips find_skips(const state::Ledger& ledger, const GroupPartition& history,
                  const ProcessedOffsets& processed);
 

@@ -13,11 +13,12 @@ namespace assize::checkers {
 
 namespace {
 
-/// The time for a change of the znodes to reach all brokers, without faults.
+/// The time that a znode change may take to reach all brokers when there are no faults.
 constexpr sim::Duration kTimeToAgree = sim::Duration::seconds(5);
 
-/// Returns true if ZooKeeper has lost the registration of the last controller, and so its later
-/// /controller. No transaction deletes such znodes, so KafkaZnodes still has them.
+/// Returns true if ZooKeeper has lost the broker registration of the last controller. ZooKeeper has
+/// then also lost /controller, which was created later. KafkaZnodes still contains these znodes,
+/// because no transaction deleted them.
 bool is_controller_forgotten(const ZooKeeperChecker& zookeeper) {
     const KafkaZnodes& znodes = zookeeper.znodes();
     const auto& lost = zookeeper.zab().metadata_lost();
@@ -79,7 +80,8 @@ Violation ClusterRecovers::violation_of(Scope scope, sim::EventId at) const {
         .anomaly = Anomaly::kNoRecovery, .scope = std::move(scope), .at = at, .describe = describe};
 }
 
-/// Returns nothing unless the cluster has ZooKeeper, and seemed to have recovered.
+/// Returns the differences between the brokers' state and the znodes. The result is empty unless
+/// the cluster uses ZooKeeper and appeared to have recovered.
 std::vector<ControlChecker::Disagreement> ClusterRecovers::disagreements() const {
     const ZooKeeperChecker* zookeeper = run_.white_box().zookeeper();
     if (!zookeeper || !run_.healing().ended || run_.healing().has_failed()) return {};
@@ -120,7 +122,7 @@ Findings ClusterRecovers::finish(const RunState& run) {
     for (const std::string& name : partitions_)
         found.push_back(violation_of({.partition = name}, *healing.ended));
     for (const std::string& name : leaderless()) {
-        // A broker that stays down can be elected later, until its session has expired.
+        // A broker that stays down can still be elected after healing, until its session expires.
         const bool is_too_early =
             run.losses().in_force(name)->leader && !leaderless_.contains(name);
         if (is_too_early || partitions_.contains(name)) continue;
@@ -130,7 +132,8 @@ Findings ClusterRecovers::finish(const RunState& run) {
         if (run.now() - std::max(each.since, healing.ended_at) < kTimeToAgree) continue;
         found.push_back(violation_of(each));
     }
-    // Without a controller there is no metadata that could name the impaired parts.
+    // Without a controller, there is no metadata that shows which brokers or partitions have not
+    // recovered.
     if (healing.has_failed() && found.empty()) {
         found.push_back(violation_of({.partition = std::string(kMetadataLabel)}, *healing.ended));
     }

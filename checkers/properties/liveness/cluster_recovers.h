@@ -12,15 +12,17 @@
 
 namespace assize::checkers {
 
-/// liveness.cluster-recovers: after healing, all nodes that should run serve again, and each
-/// partition has a leader and all its running replicas in sync. With ZooKeeper, the brokers
-/// also come to agree with the znodes (`brokers_agree_with_znodes`).
-/// Vacuous if no fault occurred. Undecided if the run ended before the healing did.
+/// Checks liveness.cluster-recovers: after healing, every node that should be running must serve
+/// requests again. Each partition must have a leader, and all its running replicas must be in sync.
+/// With ZooKeeper, the brokers' state must also match the znodes (`brokers_agree_with_znodes`).
+///
+/// The guarantee is not exercised if no fault occurred. The result is undecided if the run ended
+/// during healing.
 class ClusterRecovers final : public PropertyChecker {
 public:
     using Events = EventOf<model::FaultBegan, model::HealingEnded>;
 
-    /// Requires: `run` outlives this object.
+    /// Requires: `run` must outlive this object.
     explicit ClusterRecovers(const RunState& run) : run_(run) {}
 
     void on_event(const Events& event);
@@ -39,9 +41,10 @@ private:
     const RunState& run_;
     std::int64_t faults_ = 0;
     sim::EventId last_fault_{0};
-    Names brokers_;     // Impaired at the end of healing.
-    Names partitions_;  // The same.
-    Names leaderless_;  // At that time, according to the metadata.
+    Names brokers_;     // The brokers that had not recovered when healing ended.
+    Names partitions_;  // The partitions that had not recovered when healing ended.
+    /// The partitions that had no leader when healing ended, according to the metadata.
+    Names leaderless_;
 };
 
 }  // namespace assize::checkers

@@ -41,7 +41,7 @@ void ConsumersCatchUp::on_event(const Events& event) {
         position.was_moved = false;
         position.next = delivered->offset + 1;
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
-        // Records that a reset passes are a matter of delivery.at-least-once.
+        // Records that a reset skips are checked by delivery.at-least-once, not by this checker.
         const auto known = positions_.find({std::string(process), std::string(set->partition)});
         if (known == positions_.end()) return;
         known->second.was_moved = true;
@@ -58,8 +58,8 @@ void ConsumersCatchUp::on_event(const Events& event) {
     }
 }
 
-/// Removes the deliveries from a deleted topic. A consumer keeps its position for a later topic of
-/// that name, unless it finds it out of range.
+/// Discards the deliveries from a deleted topic. A consumer keeps its position for a new topic with
+/// the same name, unless the position is out of range in the new topic.
 void ConsumersCatchUp::forget(std::string_view topic) {
     for (auto& [key, position] : positions_) {
         if (topic_of(key.second) != topic) continue;

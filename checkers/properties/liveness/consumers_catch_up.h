@@ -15,55 +15,62 @@
 
 namespace assize::checkers {
 
-/// liveness.consumers-catch-up: after the final read, each running consumer has read all its
-/// partitions up to the end of that read.
+/// Checks liveness.consumers-catch-up: each running consumer must read all its partitions up to the
+/// offset at which the final read ended.
 ///
-/// A read_committed consumer must only reach the last committed record before the first open
-/// transaction, which liveness.transactions-close checks.
+/// A read_committed consumer only has to reach the last committed record before the first open
+/// transaction. Open transactions are checked by liveness.transactions-close. A consumer that
+/// starts at the end of a partition does not have to read anything.
 ///
-/// A consumer that starts at the end of a partition need not have read anything. A consumer group
-/// with a running member must have processed all records of its partitions, in any of its members,
-/// unless their owner is slow and still processes new records.
-/// Undecided if the cluster did not recover, without a final read, or if the run did not wait for
-/// the consumers, or a client was throttled while it waited.
+/// If a consumer group has a running member, its members together must have processed all records
+/// in the group's partitions. A partition is exempt if its owner is slow but is still processing
+/// new records.
+///
+/// The result is undecided if the cluster did not recover, if there was no final read, if the run
+/// did not wait for the consumers, or if a client was throttled during that wait.
 class ConsumersCatchUp final : public PropertyChecker {
 public:
     using Events = EventOf<model::TopicDeleted, model::ReaderAssigned, model::RecordDelivered,
                            model::FinalReadEnded, model::ConsumerPositionSet, model::QuotaCharged>;
 
-    /// Requires: the arguments outlive this object.
+    /// Requires: The arguments must outlive this object.
     ConsumersCatchUp(const sim::Trace& trace, const state::Ledger& ledger,
                      const GroupDelivery& groups)
         : trace_(trace), ledger_(ledger), groups_(groups) {}
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
-    /// Returns true if a running consumer has read records that were lost, and has not noticed it.
+    /// Returns true if a running consumer has read records that were later lost, and has not yet
+    /// detected the truncation.
     bool is_pending(const RunState& run) const override;
 
 private:
     struct Position {
         sim::EventId assigned_at{0};
         sim::EventId delivered_at{0};
-        bool was_moved = false;                 // Its position was set after that delivery.
-        std::optional<std::int64_t> next = {};  // After the last delivered record.
-        bool topic_deleted = false;             // It may not exist again.
+        bool was_moved = false;  // True if the position was set after the last delivery.
+        std::optional<std::int64_t> next = {};  // The offset after the last delivered record.
+        /// True if the topic was deleted. The topic may never be created again.
+        bool topic_deleted = false;
     };
     struct FinalRead {
-        std::optional<std::int64_t> last = {};  // The last record that it found.
+        /// The offset of the last record that the read found.
+        std::optional<std::int64_t> last = {};
         std::optional<sim::EventId> ended_at = {};
         std::int64_t end = 0;
     };
     using Key = std::pair<std::string, std::string>;  // Consumer and partition.
-    /// The first and the last of the records that a consumer has to get.
+    /// The offsets of the first and the last record that a consumer must receive.
     struct Due {
         std::int64_t first;
         std::int64_t last;
     };
 
-    /// Returns the records that a consumer has to get, unless it has.
+    /// Returns the records that a consumer has not received but must receive. Returns std::nullopt
+    /// if the consumer has caught up.
     std::optional<Due> missed(const Key& key, const Position& position, const RunState& run) const;
-    /// Returns the records of [from, end) that each consumer with that isolation level gets.
+    /// Returns the records in [from, end) that every consumer with the given isolation level
+    /// receives.
     std::optional<Due> due_in(std::string_view partition, std::int64_t from, std::int64_t end,
                               bool reads_committed) const;
     void forget(std::string_view topic);

@@ -61,7 +61,8 @@ void GroupStabilises::on_event(const Events& event) {
 
 void GroupStabilises::on(const model::GroupStateChanged& fact, const sim::Event& event) {
     Group& group = groups_[std::string(fact.group)];
-    // The changes of a broker that was paused may not take effect: its records are rejected.
+    // Ignore state changes from an older coordinator epoch. A broker that was paused can still make
+    // such changes, but its records are rejected.
     if (fact.coordinator_epoch < states_.of(fact.group).coordinator_epoch) return;
     const bool has_settled = fact.to == "Stable";
     if (!has_settled && !group.unstable_since) {
@@ -101,7 +102,8 @@ std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Insta
             const std::optional<sim::Instant>& added = known->second.added[i];
             if (added && at - *added < group.metadata_max_age) continue;
             std::string partition = fmt::format("{}-{}", topic, i);
-            if (added && !losses_.in_force(partition)) continue;  // It was never committed.
+            // The creation of this partition was never committed.
+            if (added && !losses_.in_force(partition)) continue;
             const auto owners = group.owners.find(partition);
             if (owners == group.owners.end() || owners->second.empty()) {
                 all.push_back(std::move(partition));
@@ -116,7 +118,8 @@ bool GroupStabilises::is_stable(const std::string& id, const Group& group) const
                              : unowned(group, clock_.now()).empty();
 }
 
-/// Stores the time at which a group is stable and complete for the first time after the faults.
+/// Records the first time after the faults at which each group is stable and all its partitions
+/// have owners.
 void GroupStabilises::look_at_groups(const sim::Event& event) {
     if (!healed_at_) return;
     for (auto& [id, group] : groups_) {
@@ -127,7 +130,8 @@ void GroupStabilises::look_at_groups(const sim::Event& event) {
 
 bool GroupStabilises::is_pending(const RunState& run) const {
     return !run.healing().has_failed() && std::ranges::any_of(groups_, [&](const auto& group) {
-        // It can lose members again, whose JoinGroup waits for a dead coordinator.
+        // A group that was stable can lose members again if their JoinGroup requests wait for a
+        // dead coordinator.
         return !(group.second.stable_at && is_stable(group.first, group.second)) &&
                run.has_running_member(group.first);
     });

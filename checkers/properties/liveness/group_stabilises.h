@@ -17,11 +17,12 @@
 
 namespace assize::checkers {
 
-/// liveness.group-stabilises: after the faults, each group with a running member becomes stable,
-/// and each of its partitions has a running owner. Members learn of a new partition when they
-/// refresh their metadata, after metadata.max.age.ms at the latest.
+/// Checks liveness.group-stabilises: after the faults, each group that has a running member must
+/// become stable, and each of its partitions must have a running owner. Members discover a new
+/// partition when they refresh their metadata, which takes at most metadata.max.age.ms.
 ///
-/// Undecided if the cluster did not recover, or the run ended before consumers were awaited.
+/// The result is undecided if the cluster did not recover, or if the run ended without waiting for
+/// the consumers.
 /// Source: docs/kafka/rules.md#classic-groups.
 class GroupStabilises final : public PropertyChecker {
 public:
@@ -30,34 +31,38 @@ public:
                    EventOf<model::PartitionAssigned, model::PartitionRevoked, model::TopicDeleted,
                            model::PhaseBegan, model::ConsumersAwaited>>;
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     GroupStabilises(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock,
                     const LossOracle& losses);
 
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
 
-    /// Returns true if a group has to become stable, and has not been since the faults ended.
+    /// Returns true if a group that has a running member is not stable yet, or is no longer stable.
     bool is_pending(const RunState& run) const override;
 
 private:
     struct Group {
         std::set<std::string> topics = {};
         sim::Duration metadata_max_age = sim::Duration::zero();
-        std::map<std::string, std::set<std::string>> owners = {};  // Consumers, by partition.
+        /// The consumers that own each partition.
+        std::map<std::string, std::set<std::string>> owners = {};
         std::int64_t rebalances = 0;
         std::optional<sim::Instant> unstable_since = {};
-        sim::Duration longest = sim::Duration::zero();  // Between two stable states.
-        std::optional<sim::Instant> stable_at = {};     // For the first time after healing.
+        /// The longest time between two stable states.
+        sim::Duration longest = sim::Duration::zero();
+        /// The first time after the faults at which the group was stable.
+        std::optional<sim::Instant> stable_at = {};
     };
 
     void on(const model::GroupStateChanged& fact, const sim::Event& event);
     void on_process_died(const sim::Event& event);
     void look_at_groups(const sim::Event& event);
-    /// Asks the coordinator, or the members if nodes are not seen.
+    /// Returns true if the coordinator's state for the group is Stable. If the run has no events
+    /// from the nodes, returns true if every partition has an owner.
     bool is_stable(const std::string& id, const Group& group) const;
     void add_partition(const model::PartitionChanged& fact, sim::Instant at);
-    /// Returns the partitions that the group should read at that time, but that no member owns.
+    /// Returns the partitions that the group should be reading at time `at` but that have no owner.
     std::vector<std::string> unowned(const Group& group, sim::Instant at) const;
     void explain(const std::string& id, const Group& group, PropertyVerdict& verdict) const;
 
@@ -67,11 +72,13 @@ private:
     const LossOracle& losses_;
     GroupStates states_{trace_};
     std::map<std::string, Group, std::less<>> groups_;
-    /// The partitions of a topic. The setup also has those that an operator only asks for, so the
-    /// number that a controller created counts, if the trace has it.
+    /// The partitions of a topic. The configuration also includes partitions that the operator has
+    /// requested but that may not exist. We therefore prefer the number of partitions that a
+    /// controller has created, if the trace contains that number.
     struct Topic {
         std::size_t created = 0;
-        /// The creation time of each. Unset: it existed before the clients started.
+        /// The creation time of each partition. Empty if the partition existed before the clients
+        /// started.
         std::vector<std::optional<sim::Instant>> added = {};
         std::size_t count() const { return created > 0 ? created : added.size(); }
     };

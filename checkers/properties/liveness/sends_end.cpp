@@ -14,9 +14,9 @@ namespace assize::checkers {
 namespace {
 
 constexpr sim::Duration kGrace = sim::Duration::seconds(1);
-/// The error of sends whose producer has crashed. It does not come from the producer.
+/// The error for sends whose producer has crashed. The producer itself never returns this error.
 constexpr std::string_view kProducerDied = "CLIENT_CRASHED";
-/// Stands for the partition of a stuck send that was never given one.
+/// A placeholder for the partition of a stuck send that was never assigned to a partition.
 constexpr const char* kEachPartition = "each partition";
 
 std::int64_t whole_ms(sim::Duration duration) {
@@ -82,7 +82,8 @@ void SendsEnd::on_event(const Events& event) {
     open_.erase(open);
 }
 
-/// The ledger knows the partition of a send only if it was asked for or its batch went out.
+/// Stores the partition of a failed batch in its sends. The ledger knows a send's partition only if
+/// the application chose the partition or the batch was sent.
 void SendsEnd::note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "send") continue;
@@ -100,7 +101,8 @@ void SendsEnd::check_progress(const model::SendEnded& fact, Late send) {
         progress_.insert_or_assign({send.producer, std::string(fact.partition)}, clock_.now());
         return;
     }
-    // A failure does not name its partition.
+    // A failed send does not report its partition, so we use the producer's latest progress in any
+    // partition.
     sim::Instant progress = *recovered_at_;
     for (const auto& [key, at] : progress_) {
         if (key.first == send.producer) progress = std::max(progress, at);
@@ -132,11 +134,12 @@ Findings SendsEnd::finish(const RunState& run) {
             run.losses().in_force(is_known ? each.stuck_in : each.send.failed_in);
         if (failed_in && failed_in->leader)
             each.unreachable = unreachable_broker(*failed_in->leader, setup_);
-        // The cluster also counts as recovered with too few replicas for acks=all.
+        // The cluster counts as recovered even if a partition has too few replicas for acks=all.
         const auto is_writable = [&](const std::string& partition) {
-            // A batch may wait for a partition of an earlier topic with that name.
+            // A batch can be waiting for a partition of an earlier topic that had the same name.
             if (run.partition_history().with_label(partition).size() > 1) return false;
-            // After a loss, the leader may refuse a renumbered batch until it expires.
+            // After a loss of records, the producer may give a batch new sequence numbers. The
+            // leader can reject that batch until the batch expires.
             // Source: TransactionManager.canRetry.
             const auto is_of_it = [&](const Loss& loss) { return loss.is_in(partition); };
             if (std::ranges::any_of(run.losses().losses(), is_of_it)) return false;

@@ -14,24 +14,25 @@
 
 namespace assize::checkers {
 
-/// liveness.sends-end: each send succeeds or fails within max.block.ms plus delivery.timeout.ms of
-/// its producer, and one more second.
+/// Checks liveness.sends-end: each send must succeed or fail within the sum of the producer's
+/// max.block.ms, its delivery.timeout.ms and one second.
 ///
-/// A send must not time out either when its partition has been writable for kTimeToResume after
-/// healing, and its producer has written nothing to it in that time: such a producer is stuck.
-/// Sends of transactions are left out, because they also wait for their coordinator.
+/// A producer must also not be stuck. It is stuck if a send times out although the partition has
+/// been writable for kTimeToResume after healing, and the producer has written nothing in that
+/// time. This rule excludes transactional sends, because they also wait for their coordinator.
 ///
-/// The time in which the producer's process is paused does not count. A crash of the producer ends
-/// its sends. Undecided if the run ended while a send was still within its time.
+/// Time during which the producer's process is paused does not count. If a producer crashes, all
+/// its sends end. The result is undecided if the run ends before an open send reaches its deadline.
 class SendsEnd final : public PropertyChecker {
 public:
     using Events = EventOf<model::SendInvoked, model::SendEnded, model::HealingEnded,
                            model::ProducerBatchFailed>;
 
-    /// Twice the default of request.timeout.ms, and of socket.connection.setup.timeout.max.ms.
+    /// This is twice the default of both request.timeout.ms and
+    /// socket.connection.setup.timeout.max.ms.
     static constexpr sim::Duration kTimeToResume = sim::Duration::seconds(60);
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     SendsEnd(const sim::Trace& trace, const RunConfig& setup, const RunClock& clock,
              const ProcessHistory& processes)
         : trace_(trace), setup_(setup), clock_(clock), processes_(processes) {}
@@ -44,9 +45,11 @@ private:
     struct Send {
         sim::EventId invoked_at;
         sim::Instant invoked;
-        sim::Duration paused_before;  // Total pause of its producer until then.
+        /// The total time for which the producer had been paused before this send.
+        sim::Duration paused_before;
         std::string value;
-        std::string failed_in = {};  // The partition of its batch, if that has failed.
+        /// The partition of the send's batch. Set only if the batch has failed.
+        std::string failed_in = {};
     };
     struct Late {
         Send send;
@@ -54,12 +57,16 @@ private:
         std::int64_t number;
         std::optional<sim::EventId> ended_at;
         sim::Duration took;
-        std::string stuck_in = {};     // The partition, if the send has timed out after healing.
-        std::string unreachable = {};  // Its leader, if that advertises an unreachable address.
+        /// The send's partition. Set only if the send timed out after healing.
+        std::string stuck_in = {};
+        /// Describes the partition's leader if the leader advertises an unreachable address.
+        std::string unreachable = {};
     };
-    using Key = std::pair<std::string, std::int64_t>;  // Producer and send.
+    /// The producer's name and the number of the send.
+    using Key = std::pair<std::string, std::int64_t>;
 
-    /// Returns true if the emitter is a real producer, whose timeouts are unknown.
+    /// Returns true if a real producer emitted the event. We do not know the timeouts of real
+    /// producers.
     bool is_of_real_producer(const sim::Event& event) const;
     sim::Duration bound_of(const std::string& producer) const;
     sim::Duration paused(const std::string& producer) const;
@@ -77,7 +84,7 @@ private:
     std::vector<Late> late_;
     std::int64_t ended_ = 0;
     std::optional<sim::Instant> recovered_at_;
-    /// The last successful send since then, by producer and partition.
+    /// The time of the last successful send after `recovered_at_`, for each producer and partition.
     std::map<std::pair<std::string, std::string>, sim::Instant> progress_;
     std::vector<Late> stuck_;
 };

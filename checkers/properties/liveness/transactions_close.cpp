@@ -13,7 +13,8 @@ using state::kNoNumber;
 
 namespace {
 
-/// transaction.abort.timed.out.transaction.cleanup.interval.ms, and the time to write markers.
+/// kTimeToNotice is transaction.abort.timed.out.transaction.cleanup.interval.ms. kTimeForMarkers is
+/// the time that we allow for writing the markers.
 constexpr sim::Duration kTimeToNotice = sim::Duration::seconds(10);
 constexpr sim::Duration kTimeForMarkers = sim::Duration::seconds(20);
 constexpr std::size_t kEarlierStatesKept = 8;
@@ -43,14 +44,16 @@ void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim
     known.partitions = names_in(fact.partitions);
 }
 
-/// Undoes the changes of a replaced coordinator that are not in the log of its successor.
+/// Undoes the state changes of a replaced coordinator that are missing from the new coordinator's
+/// log.
 void TransactionsClose::forget_truncated() {
     for (const auto& [producer_id, states] : before_) {
         const auto last =
             std::ranges::find(states, coordinators_.last_change(producer_id), &Known::changed_at);
         Known& known = known_.at(producer_id);
         if (last != states.end()) known = *last;
-        // The transaction with the last epoch completes with the next producer id.
+        // When a producer id has used up its epochs, its last transaction completes under the next
+        // producer id.
         if (coordinators_.last_change(producer_id) > known.changed_at) known.state = "Dead";
     }
 }
@@ -82,7 +85,7 @@ Findings TransactionsClose::finish(const RunState& run) {
     forget_truncated();
     Findings findings{.property = Property::kTransactionsClose};
     std::int64_t opened = 0, open = 0;
-    std::set<std::int64_t> reported;  // Producer ids.
+    std::set<std::int64_t> reported;  // The producer ids that already have a violation.
     const auto add = [&](const Hanging& found) {
         reported.insert(found.producer_id);
         findings.violations.push_back(
@@ -112,7 +115,8 @@ Findings TransactionsClose::finish(const RunState& run) {
     return findings;
 }
 
-/// A transaction is open if the final read with read_committed stays before a committed record.
+/// Checks the guarantee without events from the nodes. A transaction counts as open if the final
+/// read with read_committed stops before a committed record.
 Findings TransactionsClose::seen_by_reader(const RunState& run) const {
     Findings findings{.property = Property::kTransactionsClose,
                       .was_tested = !ledger_.transactions().all().empty()};

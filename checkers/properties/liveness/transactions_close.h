@@ -17,18 +17,19 @@
 
 namespace assize::checkers {
 
-/// liveness.transactions-close: no transaction stays open in a partition forever.
+/// Checks liveness.transactions-close: a transaction must not stay open in a partition forever.
 ///
-/// A transaction is open in a partition until its marker is written. It hangs if its coordinator
-/// does not have the partition in an open transaction: then no marker will be written, and
-/// read_committed consumers wait forever. It is also a violation if the coordinator does not end
-/// the transaction within transaction.timeout.ms and the interval of its checks. Vacuous without
-/// transactions. Source: `open_transaction_is_known`; docs/kafka/rules.md#transactions.
+/// A transaction is open in a partition until its marker is written. The transaction hangs if the
+/// coordinator has no open transaction that includes the partition. The marker is then never
+/// written, and read_committed consumers wait forever. It is also a violation if the coordinator
+/// does not end the transaction within transaction.timeout.ms plus the interval between its timeout
+/// checks. The guarantee is not exercised if the run has no transactions.
+/// Source: `open_transaction_is_known`; docs/kafka/rules.md#transactions.
 class TransactionsClose final : public PropertyChecker {
 public:
     using Events = EventOf<model::TransactionStateChanged, model::HealingEnded>;
 
-    /// Requires: all outlive this; the ledger sees each event.
+    /// Requires: The arguments must outlive this object. The ledger must receive every event.
     TransactionsClose(const TransactionChecker& coordinators, const state::Ledger& ledger,
                       const RunClock& clock)
         : coordinators_(coordinators), ledger_(ledger), clock_(clock) {}
@@ -44,7 +45,7 @@ private:
         std::int64_t epoch = 0;
         std::set<std::string, std::less<>> partitions = {};
         sim::Duration timeout = sim::Duration::zero();
-        sim::Instant since = sim::Instant::origin();  // Start of the transaction.
+        sim::Instant since = sim::Instant::origin();  // The time at which the transaction started.
         sim::EventId changed_at{0};
 
         bool is_under_way() const {
@@ -53,10 +54,10 @@ private:
     };
     /// A transaction that stays open.
     struct Hanging {
-        std::string partition;  // Empty if it has no records in a log.
+        std::string partition;  // Empty if the transaction has no records in any log.
         std::int64_t first = 0;
         std::int64_t producer_id;
-        const Known* known;  // Null if no coordinator has its producer id.
+        const Known* known;  // Null if no coordinator knows the producer id.
         sim::EventId written{0};
     };
 
@@ -71,8 +72,9 @@ private:
     const TransactionChecker& coordinators_;
     const state::Ledger& ledger_;
     const RunClock& clock_;
-    std::map<std::int64_t, Known> known_;               // By producer id.
-    std::map<std::int64_t, std::deque<Known>> before_;  // Its most recent states before that.
+    std::map<std::int64_t, Known> known_;  // Keyed by producer id.
+    /// The most recent earlier states of each producer id.
+    std::map<std::int64_t, std::deque<Known>> before_;
     sim::Instant healed_ = sim::Instant::origin();
 };
 

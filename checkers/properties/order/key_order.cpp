@@ -20,7 +20,8 @@ using state::RecordLocation;
 using state::Send;
 using state::SendRef;
 
-/// Two sends with one key to different partitions, although their number had not changed.
+/// Two sends with the same key that went to different partitions, although the number of partitions
+/// had not changed.
 struct PartitionMismatch {
     SendRef one;
     SendRef other;
@@ -29,15 +30,17 @@ struct PartitionMismatch {
 /// The partitions to which one incarnation of a producer sent a key.
 struct Home {
     SendRef first;
-    std::set<std::string_view> partitions = {};  // By name: a topic can be created again.
+    /// Stored as names, because a topic can be deleted and created again.
+    std::set<std::string_view> partitions = {};
 };
 
-/// `allowed` returns the number of partitions that a key of a topic may have had.
+/// Returns the sends whose key went to too many partitions. `allowed(topic)` must return the number
+/// of different partitions that one key may use.
 template <class Allowed>
 std::vector<PartitionMismatch> find_strayings(const Ledger& ledger, Allowed allowed) {
     std::vector<PartitionMismatch> found;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
-        // Key and topic, for each incarnation of the producer.
+        // Keyed by the record key, the topic, and the incarnation of the producer.
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>, Home> homes;
         const auto& sends = ledger.sends().of(producer);
         for (std::uint32_t number = 0; number < sends.size(); ++number) {

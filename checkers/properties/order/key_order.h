@@ -11,11 +11,13 @@
 
 namespace assize::checkers {
 
-/// order.key: all records that one incarnation of a producer sends to a topic with the same key are
-/// in one partition, unless the application chose the partitions, and are there in the order of
-/// their sends. A key may move once for each change of the number of
-/// partitions.
-/// Source: C13 and P10.
+/// Checks order.key: if a producer sends records with the same key to a topic, the records must be
+/// in one partition, in the order in which they were sent. Each incarnation (the time between two
+/// restarts) of a producer is checked separately.
+///
+/// The records may be in different partitions if the application chose the partitions. A key may
+/// also move once for each change in the number of partitions.
+/// Source: the invariants `keys_delivered_in_order` and `same_key_same_partition`.
 class KeyOrder final : public PropertyChecker {
 public:
     using Events = EventOf<model::PartitionChanged, model::FaultBegan>;
@@ -25,9 +27,10 @@ public:
     Answers answers() const override { return Answers::kAfterSearch; }
 
 private:
-    /// The times at which partitions were created, by topic.
+    /// For each topic, the times at which its partitions were created.
     std::map<std::string, std::set<sim::Instant>, std::less<>> created_;
-    std::size_t changes_asked_ = 0;  // By the operator, of any topic.
+    /// The number of times that the operator tried to create a topic or to add partitions.
+    std::size_t changes_asked_ = 0;
 };
 
 }  // namespace assize::checkers

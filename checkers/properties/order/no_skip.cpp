@@ -30,8 +30,9 @@ struct Skip {
     std::optional<Delivery> before;
     Delivery after;
     std::int64_t offset;
-    SendRef send;                    // The record at this offset, if known.
-    std::int32_t leader_epoch = -1;  // The lower one of that record and the one after the gap.
+    SendRef send;  // The record at this offset, if known.
+    /// The lower of the leader epochs of the skipped record and the record after the gap.
+    std::int32_t leader_epoch = -1;
 };
 
 class SkipSearch {
@@ -41,7 +42,7 @@ public:
 
     void search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
-            // If the first position is unknown, any is correct.
+            // If the start position is unknown, the first delivery may have any offset.
             bool known = read_span.from != state::kNoOffset || begins_with_turn(read_span);
             hides_aborted_ = reads_committed(run_, ledger_, read_span);
             for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,
@@ -80,8 +81,8 @@ private:
         });
     }
 
-    /// Returns the leader epoch of the record after the gap. If it is older than the record in the
-    /// gap, it came from the log of a replaced leader.
+    /// Returns the leader epoch of the record after the gap. If this epoch is older than the epoch
+    /// of the skipped record, the reader was reading the log of a replaced leader.
     std::optional<std::int32_t> epoch_read(const Skip& skip) const {
         std::int32_t epoch = std::numeric_limits<std::int32_t>::max();
         if (!skip.after.send.known()) return epoch;
@@ -95,10 +96,11 @@ private:
         return epoch;
     }
 
-    /// Returns true if a reader that passes the offset at that event should get a record there.
+    /// Returns true if a reader should receive a record at `offset` when the reader passes that
+    /// offset at `event`.
     bool was_there(std::uint32_t partition, std::int64_t offset, const OffsetRow& row,
                    sim::EventId event) const {
-        // A later leader can write another record at the offset of a lost one.
+        // A later leader can write a new record at the offset of a lost record.
         if (row.written != kNoNumber && event < ledger_.logs().written()[row.written].written) {
             return false;
         }
@@ -115,7 +117,8 @@ private:
     bool is_visible(const OffsetRow& row) const {
         if (row.fate == OffsetFate::kRead) return true;
         if (row.written == kNoNumber) return row.seen != kNoEvent;
-        // Readers do not get markers. One can have the offset of a lost record that was read.
+        // Readers never receive markers. `row.seen` can still be set for a marker, if a record at
+        // the same offset was read and then lost.
         const state::WrittenBatch& batch = ledger_.logs().written()[row.written];
         return !batch.control && (row.seen != kNoEvent || batch.committed != kNoEvent);
     }
@@ -123,7 +126,7 @@ private:
     const Ledger& ledger_;
     const RunState& run_;
     std::function<void(const Skip&)> report_;
-    bool hides_aborted_ = false;  // True if the current reader has read_committed.
+    bool hides_aborted_ = false;  // True if the current reader uses read_committed.
 };
 
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Skip& found) {

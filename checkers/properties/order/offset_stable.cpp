@@ -34,7 +34,8 @@ struct Conflict {
     SendRef other;
     sim::EventId other_said;
     std::string other_by;
-    std::optional<std::int8_t> acks = std::nullopt;  // If `one_by` is the producer.
+    /// The acks setting of the send. Set only if `one_by` is the producer.
+    std::optional<std::int8_t> acks = std::nullopt;
 };
 
 class ConflictSearch {
@@ -62,8 +63,9 @@ private:
                  .other_by = reader(found.other_read_span)});
     }
 
-    // All are compared with the first record read there. If that was lost, the later
-    // ones must still agree.
+    // The ledger compares every read with the first record that was read at the offset. Even if
+    // that first record was lost, the later reads must agree with each other, so we also compare
+    // them.
     void compare_others(const Disagreement& found) {
         const auto [before, is_first] =
             last_at_.try_emplace(std::pair(found.partition, found.offset), found);
@@ -104,10 +106,11 @@ private:
 
     const Ledger& ledger_;
     std::function<void(const Conflict&)> report_;
-    std::map<std::pair<std::uint32_t, std::int64_t>, Disagreement> last_at_;  // By place.
+    /// The last disagreement for each partition and offset.
+    std::map<std::pair<std::uint32_t, std::int64_t>, Disagreement> last_at_;
 };
 
-/// Returns the lower leader epoch of the two records, or -1 if one of them is unknown.
+/// Returns the lower of the two records' leader epochs, or -1 if either epoch is unknown.
 std::int32_t older_epoch(const Conflict& found, const Ledger& ledger) {
     const auto epoch = [&](SendRef send) {
         const RecordLocation location = location_of(ledger, send, found.partition, found.offset);
@@ -170,7 +173,8 @@ Findings check_offset_stable(const RunState& run) {
         const auto report = [&](const Conflict& each) { sink(violation_of(each, ledger)); };
         ConflictSearch(ledger, report).search();
     });
-    // The ledger keeps only the first disagreements.
+    // The ledger stores only the first few disagreements, so we add the number of the other
+    // disagreements to the first violation.
     const state::RecordIndex& index = ledger.record_index();
     if (!findings.violations.empty()) {
         findings.violations.front().cases +=

@@ -21,7 +21,8 @@ using state::RecordLocation;
 using state::Send;
 using state::SendRef;
 
-/// Searches the offsets of each partition, and stores the latest send of each stream.
+/// Scans each partition in offset order to find reorderings. For each Stream, it tracks the most
+/// recently sent record that it has seen so far.
 class ReorderingSearch {
 public:
     ReorderingSearch(const Ledger& ledger, OrderOf order) : ledger_(ledger), order_(order) {
@@ -39,7 +40,8 @@ public:
                 const bool is_aborted = ledger_.fate_of(row) == state::TransactionFate::kAborted;
                 if (!row.send.known() || is_aborted) return;
                 if (is_there(row)) return look_at(partition, offset, row.send);
-                // After a copy that was deleted unread, the next one is a duplicate.
+                // If the first copy was deleted before it was read, the next copy is a duplicate
+                // and not a reordering.
                 const bool was_kept =
                     row.written != kNoNumber && ledger_.logs().written()[row.written].survives;
                 if (row.fate == OffsetFate::kDeleted && was_kept) {
@@ -51,14 +53,16 @@ public:
     }
 
 private:
-    /// Producer, incarnation, and the key if it matters.
+    /// Identifies the sends that must stay in order: the producer, its incarnation, and the record
+    /// key (0 unless the order is checked by key).
     using Stream = std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>;
     struct Latest {
         std::uint32_t number;
         std::int64_t offset;
     };
 
-    /// A deletion also covers offsets whose records had been cut off before.
+    /// Returns true if the record was truncated. An offset can be marked as deleted although its
+    /// record was truncated before the deletion.
     bool was_cut_off(const OffsetRow& row) const {
         if (row.written == kNoNumber) return false;
         const state::WrittenBatch& batch = ledger_.logs().written()[row.written];
@@ -98,7 +102,7 @@ private:
     std::vector<Reordering> found_;
 };
 
-/// Selects, among the sends that overtook this one, the first that was sent after it.
+/// Sets `found.later` to the earliest send that overtook `found.earlier`.
 void choose_closest(Reordering& found, const Ledger& ledger) {
     const Send& earlier = ledger.sends().at(found.earlier);
     SendRef next = found.earlier;

@@ -7,10 +7,11 @@
 
 namespace assize::checkers {
 
-/// Selects the pairs of sends to compare.
+/// Selects which sends are compared: all sends to a partition, or only sends with the same key.
 enum class OrderOf : std::uint8_t { kPartition, kKey };
 
-/// Two sends of one incarnation of a producer whose offsets are in the reverse order.
+/// Two sends whose offsets are in the opposite order of the sends. Both sends come from the same
+/// incarnation of a producer.
 struct Reordering {
     state::SendRef earlier;
     state::RecordLocation earlier_at;
@@ -19,8 +20,8 @@ struct Reordering {
     OrderOf order;
 };
 
-/// Returns the sends whose offset is higher than that of a later send. If a send was written
-/// several times, the first copy counts: with retries, a batch may legally occur again.
+/// Returns the sends that have a higher offset than a later send. If a send was written several
+/// times, only the first copy counts, because a retry is allowed to write a batch again.
 std::vector<Reordering> find_reorderings(const state::Ledger& ledger, OrderOf order);
 Violation violation_of(const Reordering& found, const state::Ledger& ledger);
 

@@ -12,7 +12,8 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr std::int64_t kSequences = std::int64_t{1} << 31;  // Followed by 0.
+/// Sequence numbers wrap around to 0 at this value.
+constexpr std::int64_t kSequences = std::int64_t{1} << 31;
 
 }  // namespace
 
@@ -70,7 +71,8 @@ void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event
     batches_ += 1;
     const auto [last, is_first] = logs_[log].try_emplace(*fact.producer_id, now);
     const Batch before = std::exchange(last->second, now);
-    // A follower may copy a log that has been compacted in the meantime.
+    // Replicated batches are not checked, because a follower may copy a log that has already been
+    // compacted.
     if (!is_first && fact.origin != model::AppendedBy::kReplication) {
         const std::int64_t next = (before.first + before.count) % kSequences;
         if (now.epoch < before.epoch) {
@@ -86,8 +88,9 @@ void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event
     }
 }
 
-/// A follower takes the epoch of a marker even if it is lower: its leader may have let the producer
-/// expire. Source: Kafka, ProducerAppendInfo.checkProducerEpoch.
+/// A follower accepts the epoch of a marker even if that epoch is lower than the previous epoch,
+/// because the producer's state may have expired on the leader.
+/// Source: Kafka, ProducerAppendInfo.checkProducerEpoch.
 void ProducerSequence::follow_lower_epoch(const model::BatchAppended& marker,
                                           const sim::Event& event) {
     if (marker.origin != model::AppendedBy::kReplication || !marker.producer_id) return;
@@ -97,7 +100,8 @@ void ProducerSequence::follow_lower_epoch(const model::BatchAppended& marker,
         producers.erase(last);
 }
 
-/// Handles a marker with a later epoch, which ends the sequence numbers of the previous epoch.
+/// Handles a transaction marker. If the marker has a higher epoch, the sequence numbers restart at
+/// 0.
 void ProducerSequence::raise_epoch(const model::TxnMarkerAppended& fact, const sim::Event& event) {
     const Batch marker{
         .base = fact.base, .epoch = fact.producer_epoch, .first = 0, .count = 0, .event = event.id};

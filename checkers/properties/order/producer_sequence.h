@@ -14,16 +14,16 @@
 
 namespace assize::checkers {
 
-/// producer.sequence: in the log of each leader, the batches of a producer id and epoch have
-/// sequence numbers without gaps and duplicates. The epochs of a producer increase and
-/// begin with sequence number 0, even if a marker raises them. Batches recognized as
-/// duplicates are in the log (`producer_state_matches_log`), and a producer has at most as many
-/// batches in flight as a log can recognize (`at_most_five_in_flight`).
+/// Checks producer.sequence: in each leader's log, the sequence numbers for a producer id and epoch
+/// must have no gaps and no duplicates. A producer's epochs must increase, and each epoch must
+/// start with sequence number 0, even if a marker started the epoch. A batch that is recognized as
+/// a duplicate must be in the log (`producer_state_matches_log`). A producer must not have more
+/// batches in flight than a log can recognize as duplicates (`at_most_five_in_flight`).
 ///
-/// The first batch of a producer in a log may have any number, as may the first one after the log
-/// has removed the state of the producer. After a truncation or a restart the numbers continue from
-/// the state that the log has rebuilt, which `producer_state_matches_log` compares with its
-/// batches. Vacuous if no batch has a producer id.
+/// A producer's first batch in a log may have any sequence number. This also applies after the log
+/// has removed the producer's state. After a truncation or a restart, the sequence numbers continue
+/// from the state that the log has rebuilt. `producer_state_matches_log` compares that state with
+/// the batches in the log. The guarantee is not exercised if no batch has a producer id.
 class ProducerSequence final : public PropertyChecker {
 public:
     using Events =
@@ -31,7 +31,8 @@ public:
                 model::LogTruncated, model::LogLoaded, model::LogCreated, model::LogRestarted,
                 model::ProducersExpired, model::ProducerStatesRebuilt>;
 
-    /// Requires: the arguments outlive this object; `box` handles each event before it does.
+    /// Requires: The arguments must outlive this object. `box` must receive each event before this
+    /// object does.
     ProducerSequence(const sim::Trace& trace, const WhiteBox& box) : trace_(trace), box_(box) {}
 
     void on_event(const Events& event);
@@ -46,7 +47,7 @@ private:
         std::int64_t count;
         sim::EventId event;
     };
-    using Producers = std::map<std::int64_t, Batch>;  // The last one, by producer id.
+    using Producers = std::map<std::int64_t, Batch>;  // The last batch of each producer id.
     using Log = std::tuple<std::string, std::string, std::int32_t>;  // Partition, topic id, broker.
 
     void append(const model::BatchAppended& fact, const sim::Event& event);

@@ -60,7 +60,8 @@ void QuotaRespected::on_event(const Events& event) {
 }
 
 void QuotaRespected::on_applied(const model::MetadataApplied& applied) {
-    if (applied.snapshot) return;  // Some node has applied its records one by one.
+    // Snapshots can be ignored, because some node has already applied their records one by one.
+    if (applied.snapshot) return;
     for (Record& record : records_) {
         if (record.offset < applied.from || record.offset >= applied.end) continue;
         const auto next = std::ranges::upper_bound(applied.epoch_begins, record.offset);
@@ -75,7 +76,8 @@ QuotaRespected::Quota QuotaRespected::quota_of(const model::QuotaCharged& charge
     const std::string user = fmt::format("user {}", charge.user);
     const std::string client = fmt::format("client-id {}", charge.client_id);
     const std::string both = user + " and " + client;
-    // The order of Kafka's documentation, each entity with the clients that share its quota.
+    // The quota entities in Kafka's documented order of precedence. Each entity is paired with the
+    // clients that share its quota.
     const std::pair<std::string, const std::string&> entities[] = {
         {both, both},
         {user + " and default client-id", both},
@@ -103,7 +105,8 @@ void QuotaRespected::check_rate(const Events& event, const Node& node, const Quo
     const model::QuotaCharged& charge = *event.as<model::QuotaCharged>();
     const bool is_mutation = charge.key == kMutationRate;
     const std::int64_t rate = *quota.record->value;  // Rounded down.
-    // Tokens that were taken at an earlier, higher rate are no debt.
+    // Mutations are counted separately for each quota record, because tokens that a client used
+    // under an earlier, higher quota do not count against the new quota.
     const std::string key = is_mutation ? std::to_string(quota.record->offset) : quota.record->key;
     Usage& usage = usage_[{node, key, quota.clients}];
     const sim::Duration all = charge.window * charge.windows;

@@ -15,20 +15,21 @@
 
 namespace assize::checkers {
 
-/// quota.respected: each node keeps its clients near their quotas, and lets them make progress.
-/// The quota of a request is found in the committed records that the node has applied. With n
-/// windows:
+/// Checks quota.respected: each node must keep its clients near their quotas and must let them make
+/// progress. The quota for a request comes from the committed metadata records that the node has
+/// applied. In the following rules, n is the number of quota windows:
 ///
-/// - A client without a quota is not throttled.
-/// - A client waits at least until its bytes of the last n windows fit into n + 1, and at most
-/// until
-///   those of the last n + 1 fit into n - 1. So its rate over many windows is near its quota.
-/// - A throttled connection is not served before its time has passed.
-/// - A client that has made the mutations of 2n windows within n is throttled.
-/// - Fetches are not refused again and again for a size that no waiting makes acceptable. Kafka
-///   does not promise that for a single batch.
+/// - A client without a quota is never throttled.
+/// - A client waits at least until its bytes from the last n windows fit the quota of n + 1
+///   windows. It waits at most until its bytes from the last n + 1 windows fit the quota of n - 1
+///   windows. Over many windows, its rate is therefore near its quota.
+/// - A throttled connection is not served until its throttle time has passed.
+/// - A client is throttled if it uses the mutation quota of 2n windows within n windows.
+/// - A node must not repeatedly reject fetches that are too large to ever fit the quota. Kafka does
+///   not guarantee this if the response contains only one batch.
 ///
-/// Nothing is checked after committed metadata was lost: nodes may then have different quotas.
+/// Nothing is checked after committed metadata has been lost, because nodes can then have different
+/// quotas.
 class QuotaRespected final : public PropertyChecker {
 public:
     using Events = EventOf<model::QuotaChanged, model::MetadataApplied, model::QuotaCharged>;
@@ -36,7 +37,8 @@ public:
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
-    /// Returns true while a client is throttled: its time to catch up begins afterwards.
+    /// Returns true while a client is throttled. The client's time to catch up starts only after
+    /// the throttling ends.
     bool is_pending(const RunState& run) const override { return run.now() < throttled_until_; }
 
 private:
@@ -50,13 +52,17 @@ private:
         bool is_committed = false;
     };
     struct Quota {
-        const Record* record = nullptr;   // Null: the client has none.
-        const Record* removal = nullptr;  // The last one of a quota that would apply.
-        std::string clients = {};         // The entity with the names in place of defaults.
+        const Record* record = nullptr;  // Null if the client has no quota.
+        /// The last record that removed a quota that would apply to this client.
+        const Record* removal = nullptr;
+        /// Identifies the clients that share the quota. It is the quota entity, with each default
+        /// replaced by the actual name.
+        std::string clients = {};
     };
     /// The amounts that a node has accepted from the clients that share a quota.
     struct Usage {
-        std::vector<std::pair<sim::Duration, std::int64_t>> sums;  // Until each time, in order.
+        /// The running total at each time, in chronological order.
+        std::vector<std::pair<sim::Duration, std::int64_t>> sums;
         std::int64_t after(sim::Duration time) const;
     };
     struct Connection {
@@ -74,11 +80,14 @@ private:
                 std::string observed, std::vector<WitnessStep> witness,
                 Anomaly anomaly = Anomaly::kBrokenQuota);
 
-    std::vector<Record> records_;  // As decided. The committed ones are in the order of the log.
+    /// In the order in which the controllers created them. The committed records are in log order.
+    std::vector<Record> records_;
     bool is_metadata_lost_ = false;
-    std::map<std::tuple<Node, std::string, std::string>, Usage> usage_;  // By key and clients.
+    /// Keyed by node, quota key and Quota::clients.
+    std::map<std::tuple<Node, std::string, std::string>, Usage> usage_;
     std::map<std::tuple<Node, sim::HostId, sim::Port>, Connection> connections_;
-    /// For each client whose last fetches were too large for its quota, the first of them.
+    /// For each client whose most recent fetches were too large for its quota, the first of these
+    /// fetches.
     std::map<std::tuple<Node, std::string, std::string>, sim::EventId> refusals_;
     sim::Instant throttled_until_ = sim::Instant::origin();
     Findings findings_{.property = Property::kQuotaRespected};

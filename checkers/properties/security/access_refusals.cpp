@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kReasonsKept = 100;
 constexpr std::size_t kLongestText = 500;
-/// A denial is often what the operator wanted.
+/// The suggested fix is conditional, because the operator often intends the denial.
 constexpr std::string_view kIfIntended = "if this access is intended, run: ";
 
 /// Quotes a name for a shell, unless it needs no quotes.
@@ -102,7 +102,8 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
                 "(KIP-368), or it does and its request waited behind a slow one"};
 }
 
-/// The gateway of `assize serve` reports failures of real TLS, for either side, and without names.
+/// Explains a real TLS failure that the gateway of `assize serve` has reported. Either side can
+/// have rejected the certificate, and the event contains no names.
 AccessRefusal explain_real_tls(model::LoginFailed fact) {
     const bool is_of_client = std::exchange(fact.detail, {}).ends_with("of the client");
     AccessRefusal refusal = explain_login(fact, "a broker");
@@ -129,7 +130,7 @@ AccessRefusal explain_real_tls(model::LoginFailed fact) {
 }  // namespace
 
 std::string date_text(std::int64_t ms) {
-    constexpr std::int64_t kLastSecond = 253'402'300'799;  // The year 9999 ends here.
+    constexpr std::int64_t kLastSecond = 253'402'300'799;  // The last second of the year 9999.
     const std::int64_t seconds = std::clamp<std::int64_t>(ms / 1000, 0, kLastSecond);
     return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC", fmt::gmtime(seconds));
 }
@@ -160,7 +161,8 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
     const SecurityLog::Node& node = log_.node(*event.emitter);
     const SecurityLog::Answer right = log_.answer(fact, node, fact.metadata_end);
     std::string why = "no ACL allows it";
-    // A client asks for Describe first, and needs the right that implies it next.
+    // FindCoordinator needs only Describe, but the client's next request needs Read or Write. We
+    // suggest that permission, because it also implies Describe.
     model::AclAction needed = fact.operation;
     if (fact.api == "FindCoordinator") {
         const bool is_group = fact.resource_type == model::AclResource::kGroup;

@@ -15,22 +15,26 @@
 
 namespace assize::checkers {
 
-/// The failed logins and denied requests of a run, each with its reason and a remedy. They come
-/// from the facts of the side that refused, so they are known for real clients, too.
+/// Collects the failed logins and denied requests of a run, each with a reason and a suggested fix.
+/// The information comes from the events of the side that rejected the access, so it is also
+/// available for real clients.
 class AccessRefusals {
 public:
     using Events = EventOf<model::AccessDecided, model::LoginFailed, model::ClientRefused>;
 
-    /// Requires: both outlive this, and `log` sees each event first.
+    /// Requires: The arguments must outlive this object. `log` must receive each event before this
+    /// object does.
     AccessRefusals(const sim::Trace& trace, const SecurityLog& log) : trace_(trace), log_(log) {}
 
     void on_event(const Events& event);
 
-    /// Returns one for each reason, in the order of time. Keeps the first 100 reasons.
+    /// Returns one entry for each distinct reason, in chronological order. Only the first 100
+    /// reasons are kept.
     const std::vector<AccessRefusal>& all() const { return all_; }
     std::int64_t count() const { return count_; }
-    /// Returns why a process is refused, "consumer-1 is refused: ...", if it got an error of
-    /// authentication or authorization at or after `since`, and a node has refused its host.
+    /// Returns an explanation such as "consumer-1 has no access: ...". Returns std::nullopt unless
+    /// the process received an authentication or authorization error at or after `since`, and a
+    /// node has rejected a client on the process's host.
     std::optional<std::string> why_refused(const std::string& process,
                                            const ProcessHistory& processes,
                                            sim::Instant since = sim::Instant::origin()) const;
@@ -43,13 +47,16 @@ private:
     const SecurityLog& log_;
     std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
-    std::map<sim::HostId, std::string, std::less<>> by_host_;  // The last reason.
-    std::map<std::string, sim::Instant> by_process_;           // The time of the last error.
+    /// The most recent reason for each host.
+    std::map<sim::HostId, std::string, std::less<>> by_host_;
+    /// The time of each process's most recent error.
+    std::map<std::string, sim::Instant> by_process_;
 };
 
-/// Returns "2026-01-01 00:00:05 UTC" for milliseconds since 1970.
+/// Formats milliseconds since 1970 as a date such as "2026-01-01 00:00:05 UTC".
 std::string date_text(std::int64_t ms);
-/// Returns a text without control characters. Any client can choose the names in it.
+/// Replaces control characters and invalid UTF-8 with '?', and shortens a long text. This is needed
+/// because the text can contain names that a client has chosen.
 std::string printable(std::string_view text);
 
 }  // namespace assize::checkers

@@ -35,7 +35,8 @@ bool AclsSurvive::is_committed(const Acknowledged& change) const {
     });
 }
 
-/// Later changes may still be on their way at the end of the run.
+/// Checks that each running node has the changes that were committed before healing started. Later
+/// changes may not have reached all nodes when the run ends.
 void AclsSurvive::check_nodes() {
     const Healing& healing = run_.healing();
     if (!healing.ended || healing.has_failed()) return;
@@ -46,7 +47,8 @@ void AclsSurvive::check_nodes() {
     const SecurityLog::Change& due = *std::prev(later);
     for (const auto& [process, node] : log_.nodes()) {
         const std::string name(run_.trace().name(process));
-        // Changes that cancel each other within one step are not reported as loaded.
+        // We compare the contents instead of the offsets, because a node emits no SecurityLoaded
+        // event if the changes in one step cancel each other.
         const SecurityLog::Change last = log_.last_change(node.applied_end);
         const bool is_loaded =
             node.loaded.acls == last.acls && node.loaded.credentials == last.credentials;

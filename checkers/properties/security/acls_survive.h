@@ -7,10 +7,15 @@
 
 namespace assize::checkers {
 
-/// security.acls-survive: each acknowledged change of an ACL or a SCRAM credential is committed,
-/// each node holds exactly those of its prefix of the metadata log, also after a snapshot, and each
-/// running node has them all after healing. No committed record removes an ACL that does not exist:
-/// Kafka's nodes fail on it. No node fails on a committed record of an ACL.
+/// Checks security.acls-survive, which consists of these rules:
+///
+/// - Each acknowledged change of an ACL or a SCRAM credential is committed.
+/// - Each node has exactly the ACLs and credentials from the part of the metadata log that it has
+///   applied, even after loading a snapshot.
+/// - After healing, each running node has all the changes.
+/// - No committed record removes an ACL that does not exist, because Kafka's nodes fail on such a
+///   record.
+/// - No node fails on a committed ACL record.
 class AclsSurvive final : public SecurityProperty {
 public:
     using Events =

@@ -58,7 +58,7 @@ void Authenticated::on(const model::CertificateAccepted& fact, const Events& eve
 void Authenticated::on(const model::LoginAccepted& fact, const Events& event) {
     findings_.exposure["logins"] += 1;
     Connection* connection = find(fact, event);
-    if (!connection) return;  // Its first request is reported.
+    if (!connection) return;  // An unknown connection is reported at its first request.
     const std::string principal = fmt::format("User:{}", fact.user);
     const std::string what = fmt::format("accepted a login of {} by {}", principal, fact.mechanism);
     if (connection->logged_in && connection->principal != principal) {

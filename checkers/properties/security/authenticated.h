@@ -11,13 +11,14 @@
 
 namespace assize::checkers {
 
-/// security.authenticated: a handler gets a request only from a connection with a valid login, and
-/// with the principal of that login.
+/// Checks security.authenticated: a request may reach a handler only from a connection that has a
+/// valid login. The request must have the principal of that login.
 ///
 /// A login is valid if the client offered a credential that the node had, returned the server's
-/// nonce, and has renewed it as the same user within connections.max.reauth.ms. A certificate is
-/// valid within its dates, by the clock of the host that verifies it. Real clients emit no offer:
-/// their user must have a credential. Source: KIP-368; RFC 5802, section 5.1.
+/// nonce, and re-authenticated as the same user within connections.max.reauth.ms. A certificate is
+/// valid between its two dates, according to the clock of the host that verifies it. Real clients
+/// do not report which credential they offered, so we only check that their user has a credential.
+/// Source: KIP-368; RFC 5802, section 5.1.
 class Authenticated final : public SecurityProperty {
 public:
     using Events = EventOf<model::ChannelOpened, model::ChannelClosed, model::PasswordConfigured,
@@ -35,7 +36,9 @@ private:
         bool needs_login;
         bool needs_certificate;
         sim::Duration lifetime;
-        std::int64_t earliest_end;  // Of the node, before the current exchange of SASL began.
+        /// The offset up to which the node had applied the metadata log before the current SASL
+        /// exchange started.
+        std::int64_t earliest_end;
         sim::EventId changed_at;
         std::string principal = "User:ANONYMOUS";
         std::optional<sim::Instant> logged_in = std::nullopt;

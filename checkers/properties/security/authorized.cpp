@@ -39,7 +39,7 @@ void Authorized::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::ChannelClosed>()) {
         requests_.erase(link_of(*ended, event));
     } else if (const auto* sent = event.as<model::ProducerBatchSent>()) {
-        // The facts of a real client come from another host than its connections.
+        // A real client's events and its connections come from different hosts.
         if (run_.setup().has_real_clients) return;
         senders_.resize(kSendersKept);
         senders_[sent->crc % kSendersKept] = {sent->crc, host_of(event)};
@@ -50,7 +50,7 @@ void Authorized::on_event(const Events& event) {
 
 void Authorized::on(const model::RequestAdmitted& fact, const Events& event) {
     const auto found = requests_.find(link_of(fact, event));
-    if (found == requests_.end()) return;  // A matter of security.authenticated.
+    if (found == requests_.end()) return;  // security.authenticated reports this case.
     Request& request = found->second;
     const bool is_new = request.api != fact.api || request.principal != fact.principal;
     request.admitted_at = event.id;
@@ -60,7 +60,7 @@ void Authorized::on(const model::RequestAdmitted& fact, const Events& event) {
     request.api = fact.api;
     request.principal = fact.principal;
     is_past_bootstrap_ = is_past_bootstrap_ || fact.api == "Envelope" || fact.api.ends_with("Acls");
-    // A broker creates a missing topic in the name of the client that asks for it.
+    // A Metadata request can make the broker create a missing topic on behalf of the client.
     const std::string api = fact.api == "Metadata" ? "CreateTopics" : request.api;
     forwardable_.emplace(host_of(event), api, request.principal);
 }
@@ -135,7 +135,8 @@ void Authorized::check_answer(const model::AccessDecided& fact, const Events& ev
                       fmt::format("{}: {}", right.allowed ? "allowed" : "denied", why),
                       {{right.acl ? right.acl->added.decided_at : sim::EventId(0), "the ACL"}});
     }
-    // Finds the record from which on the answer is no, among those that the node lacks.
+    // Among the records that the node has not applied yet, finds the record that revoked this
+    // access.
     const SecurityLog::Change* revocation = nullptr;
     for (auto each = log_.changes().rbegin(); fact.allowed && each != log_.changes().rend();
          ++each) {
@@ -183,7 +184,8 @@ void Authorized::on_administration(const Events& event) {
     using enum model::AclAction;
     using enum model::AclResource;
     if (const auto* set = event.as<model::ConfigChanged>()) {
-        // The controller sets keys of brokers by itself, too.
+        // Changes of broker settings are not checked, because the controller also makes such
+        // changes on its own.
         if (set->resource_type != "topic" || created_ == std::pair(set->resource, event.at)) return;
         require(event, "changed a key", {{kAlterConfigs, kTopic, set->resource}});
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {

@@ -14,16 +14,20 @@
 
 namespace assize::checkers {
 
-/// security.authorized: each decision is right for the principal of its request and for a prefix
-/// of the committed ACLs, and each effect of a request has a decision that allows it.
+/// Checks security.authorized: each authorization decision must be correct for the principal of the
+/// request and for some prefix of the committed ACLs. Each effect of a request must be allowed by a
+/// decision.
 ///
-/// The prefix of a listener only grows. For ordinary users it has all that was committed when the
-/// node started. A forwarded request has the principal of a client of the forwarding broker.
-/// The broker creates only internal topics in its own name.
-/// The effects are appends, returned or deleted records, committed offsets, new members of groups,
-/// and changes of topics, their keys, replicas and leaders, ACLs and credentials. Their facts do
-/// not name the request, so the last request of any connection to the node may have the decision;
-/// for a batch, only one from its producer's host.
+/// The prefix that a listener uses must never shrink. For ordinary users, the prefix must include
+/// everything that was committed when the node started. A forwarded request must have the principal
+/// of a client of the forwarding broker. A broker may use its own principal only to create internal
+/// topics.
+///
+/// The checked effects are appends, returned or deleted records, committed offsets, and new group
+/// members. They also include changes of topics, topic settings, replicas, leaders, ACLs and
+/// credentials. The event for an effect does not identify its request. We therefore accept a
+/// decision for the latest request on any connection to the node. For an appended batch, the
+/// connection must come from the producer's host.
 class Authorized final : public SecurityProperty {
 public:
     using Events = EventOf<model::ChannelOpened, model::ChannelClosed, model::RequestAdmitted,
@@ -40,13 +44,13 @@ public:
     Findings finish(const RunState& run) override;
 
 private:
-    /// An empty name stands for any resource of the type.
+    /// A permission for an operation on a resource. An empty name means any resource of the type.
     struct Right {
         model::AclAction operation;
         model::AclResource type;
         std::string name = {};
     };
-    /// The last request of a connection.
+    /// The most recent request on a connection.
     struct Request {
         sim::Port port;
         std::string api = {};
@@ -60,13 +64,15 @@ private:
 
     void on(const model::RequestAdmitted& fact, const Events& event);
     void on(const model::AccessDecided& fact, const Events& event);
-    /// Returns true if a broker creates a topic in its own name.
+    /// Checks that the decision is about the correct principal. Returns true if a broker is
+    /// creating a topic with its own principal.
     bool check_principal(const model::AccessDecided& fact, const Request& request,
                          const Events& event);
     void check_answer(const model::AccessDecided& fact, const Events& event);
     void on_effect(const Events& event);
     void on_administration(const Events& event);
-    /// Reports `effect` unless a request to the emitter has all of `rights`, or has `instead`.
+    /// Reports `effect` as a violation, unless a request to the emitting node was granted all of
+    /// `rights` or was granted `instead`.
     void require(const Events& event, std::string_view effect, const std::vector<Right>& rights,
                  const std::optional<Right>& instead = std::nullopt,
                  std::optional<sim::HostId> host = std::nullopt,
@@ -74,16 +80,23 @@ private:
     sim::HostId host_of(const Events& event) const;
 
     std::map<Link, Request> requests_;
-    /// The prefix of the last decision, by process, incarnation and listener.
+    /// The metadata offset that the most recent decision used, for each process, incarnation and
+    /// listener.
     std::map<std::tuple<sim::ProcessId, sim::IncarnationId, sim::Port>, std::int64_t> ends_;
-    /// The requests that a broker may forward: its host, the API and the principal.
+    /// The requests that brokers may forward. Each entry contains the broker's host, the API and
+    /// the principal.
     std::set<std::tuple<sim::HostId, std::string, std::string>> forwardable_;
-    /// The checksums of recent batches with the hosts of their producers, by checksum modulo size.
+    /// The checksums of recent batches, each with the host of its producer. The index is the
+    /// checksum modulo the size of the vector.
     std::vector<std::optional<std::pair<std::uint32_t, sim::HostId>>> senders_;
-    /// The last load of groups. The coordinator reports their members as added at that time.
+    /// The process and the time of the most recent loading of groups. While loading, a coordinator
+    /// reports the existing members as added.
     std::optional<std::pair<sim::ProcessId, sim::Instant>> loaded_;
-    std::optional<std::pair<std::string, sim::Instant>> created_;  // The last topic, with its keys.
-    bool is_past_bootstrap_ = false;  // The first ACLs and credentials come from no request.
+    /// The name and creation time of the newest topic. Its initial settings are written at that
+    /// time.
+    std::optional<std::pair<std::string, sim::Instant>> created_;
+    /// False during the bootstrap, when ACLs and credentials are created without a request.
+    bool is_past_bootstrap_ = false;
     std::int64_t decisions_ = 0;
     std::int64_t effects_ = 0;
 };

@@ -15,7 +15,8 @@ bool is_about_resource(const SecurityLog::Entry& acl, std::string_view name) {
     return acl.resource == name || acl.resource == "*";
 }
 
-/// Only an ACL that allows implies other operations.
+/// Returns true if the ACL applies to the operation `asked`. An Allow ACL can imply other
+/// operations, but a Deny ACL cannot.
 bool is_about_operation(const SecurityLog::Entry& acl, model::AclAction asked) {
     using enum model::AclAction;
     const model::AclAction has = acl.operation;
@@ -96,7 +97,7 @@ const SecurityLog::Node& SecurityLog::node(const sim::Emitter& emitter) const {
     return is_known ? found->second : kUnknown;
 }
 
-/// A snapshot commits nothing new: its author has applied the records before.
+/// Snapshots are ignored, because the node that wrote a snapshot has already applied its records.
 void SecurityLog::commit(const model::MetadataApplied& applied, sim::Instant at) {
     while (!applied.snapshot && !decided_.empty() && decided_.begin()->first.first < applied.end) {
         auto record = decided_.extract(decided_.begin());
@@ -144,7 +145,8 @@ SecurityLog::Answer SecurityLog::answer(const model::AccessDecided& question, co
         return found;
     };
     if (question.question != model::AccessQuestion::kAnyOfType) return about(question.resource);
-    // Kafka first asks about this name, then about one resource of each ACL that allows.
+    // Kafka first checks the resource name "hardcode". It then checks one matching resource for
+    // each Allow ACL.
     const Answer first = about("hardcode");
     for (const Entry& acl : entries_) {
         if (first.allowed) break;

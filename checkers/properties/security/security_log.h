@@ -17,17 +17,19 @@
 
 namespace assize::checkers {
 
-/// The committed records of ACLs and SCRAM credentials, the settings of each node's authorizer, and
-/// Kafka's rules of ACLs, restated without any index. It reports no violation.
+/// Tracks the committed ACL and SCRAM credential records, and the settings of each node's
+/// authorizer. Also contains an independent, simple implementation of Kafka's ACL rules that uses
+/// no index. This class does not report violations.
 ///
-/// Units: an `end` names a prefix of the metadata log, by the offset after its last record.
+/// Units: An `end` is the offset after the last record of a prefix of the metadata log.
 /// Source: StandardAuthorizerData.authorize; Authorizer.authorizeByResourceType.
 class SecurityLog {
 public:
     using Events = EventOf<model::AclChanged, model::CredentialChanged, model::MetadataApplied,
                            model::AuthorizerStarted, model::SecurityLoaded>;
 
-    /// A committed record, and the sums of `model::SecurityLoaded` after it.
+    /// A committed record. `acls` and `credentials` are the checksums that `model::SecurityLoaded`
+    /// must contain after this record.
     struct Change {
         std::int64_t offset = -1;
         sim::EventId decided_at{0};
@@ -35,7 +37,8 @@ public:
         std::uint32_t acls = 0;
         std::uint32_t credentials = 0;
     };
-    /// An ACL, or a credential with its user as `principal` and its mechanism as `resource`.
+    /// An ACL or a credential. For a credential, `principal` is the user and `resource` is the
+    /// mechanism.
     struct Entry {
         bool is_acl;
         std::string id;
@@ -50,29 +53,33 @@ public:
         Change added = {};
         std::optional<Change> removed = std::nullopt;
 
-        /// Returns true if it is in force in any prefix from `from` to `end`.
+        /// Returns true if this entry is in effect in any log prefix that ends between `from` and
+        /// `end`, inclusive.
         bool is_in(std::int64_t from, std::int64_t end) const {
             return added.offset < end && (!removed || removed->offset >= from);
         }
-        /// Returns "Deny User:bob Read on Topic:ord (prefixed)". Requires: it is an ACL.
+        /// Returns a text such as "Deny User:bob Read on Topic:ord (prefixed)".
+        /// Requires: This entry must be an ACL.
         std::string text() const;
     };
-    /// The current incarnation of a process.
+    /// The state of the current incarnation of a node's process.
     struct Node {
         sim::IncarnationId incarnation{0};
         std::int64_t applied_end = 0;
-        model::SecurityLoaded loaded = {};  // The last one.
+        model::SecurityLoaded loaded = {};  // The node's most recent SecurityLoaded event.
         bool has_authorizer = false;
         std::set<std::string, std::less<>> super_users = {};
         bool allows_everyone = false;
         sim::EventId started_at{0};
         Change last_before_start = {};
     };
-    /// The right answer to a question.
+    /// The correct result of an authorization check.
     struct Answer {
         bool allowed;
-        const Entry* acl = nullptr;  // The one that decides; null for a super user or the default.
-        bool has_acls = false;       // For the resource, whatever their principal and operation.
+        /// The ACL that determines the result. Null for a super user, or if the default applies.
+        const Entry* acl = nullptr;
+        /// True if the resource has any ACLs, for any principal and operation.
+        bool has_acls = false;
     };
 
     void on_event(const Events& event);
@@ -83,9 +90,10 @@ public:
     const std::map<sim::ProcessId, Node>& nodes() const { return nodes_; }
     const std::deque<Entry>& entries() const { return entries_; }
     const std::vector<Change>& changes() const { return changes_; }
-    /// Returns the last change of a prefix; one with offset -1 if it has none.
+    /// Returns the last change below the offset `end`. If there is no such change, the result has
+    /// offset -1.
     Change last_change(std::int64_t end) const;
-    /// Returns the committed removals of ACLs that did not exist at that offset.
+    /// Returns the committed records that removed an ACL that did not exist at that time.
     const std::vector<Entry>& void_removals() const { return void_removals_; }
     bool has_authorizer() const { return has_authorizer_; }
 
@@ -99,19 +107,20 @@ private:
     Answer by_acls(const model::AccessDecided& question, std::string_view name,
                    std::int64_t end) const;
 
-    /// Records that no node has applied yet, by offset and epoch. A removal has `removed`.
+    /// The records that no node has applied yet, keyed by offset and epoch. For a removal,
+    /// `removed` is set.
     std::map<std::pair<std::int64_t, std::int64_t>, Entry> decided_;
     std::deque<Entry> entries_;
-    std::map<std::string, Entry*> in_force_;  // By id.
-    std::vector<Change> changes_;             // By offset.
+    std::map<std::string, Entry*> in_force_;  // Keyed by id.
+    std::vector<Change> changes_;             // Sorted by offset.
     std::vector<Entry> void_removals_;
     std::map<sim::ProcessId, Node> nodes_;
     bool has_authorizer_ = false;
-    /// The results of by_acls(): a client asks the same with each request.
+    /// Caches the results of by_acls(), because each request of a client needs the same check.
     mutable std::map<Question, Answer> answers_;
 };
 
-/// Returns "Write on Topic:orders".
+/// Returns a text such as "Write on Topic:orders".
 std::string right_text(model::AclAction operation, model::AclResource type, std::string_view name);
 
 }  // namespace assize::checkers

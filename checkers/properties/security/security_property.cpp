@@ -14,7 +14,8 @@ namespace {
 
 constexpr sim::Duration kTimeToReachNodes = sim::Duration::seconds(1);
 
-/// The last step of the witness is the violation.
+/// Creates a violation. The last step of `witness` must be the event at which the violation
+/// happened.
 Violation security_violation(Anomaly anomaly, std::string node, std::string summary,
                              std::string expected, std::vector<WitnessStep> witness,
                              sim::Instant time) {

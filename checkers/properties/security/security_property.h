@@ -13,11 +13,13 @@
 
 namespace assize::checkers {
 
-/// The common part of the checkers of security. Keeps the first violation of each node, and the
-/// longest time for which it used a revoked right. The others are only counted.
+/// The base class of the security checkers. It stores the first violation of each node, and the
+/// longest time for which a revoked permission was still used. Other violations are only counted.
 class SecurityProperty : public PropertyChecker {
 public:
-    /// `lacks` is that of Findings until the checker sees this part. Requires: `run` outlives this.
+    /// `lacks` is the initial value of Findings::lacks. The checker clears that field when it sees
+    /// that the cluster has the named feature.
+    /// Requires: `run` must outlive this object.
     SecurityProperty(Property property, std::string_view lacks, const RunState& run)
         : run_(run), log_(run.security()), findings_{.property = property, .lacks = lacks} {}
 
@@ -25,7 +27,8 @@ public:
     Answers answers() const override { return Answers::kAtOnce; }
 
 protected:
-    /// A connection at a node: process, incarnation, and the address of the client.
+    /// Identifies a connection by the node's process and incarnation, and by the client's host and
+    /// port.
     using Link = std::tuple<sim::ProcessId, sim::IncarnationId, sim::HostId, sim::Port>;
     template <class Fact>
     static Link link_of(const Fact& fact, const sim::Event& event) {
@@ -35,11 +38,12 @@ protected:
     /// Reports that the emitter of `event` did `what` instead of `expected`.
     void report(const sim::Event& event, const std::string& what, std::string expected,
                 std::vector<WitnessStep> witness = {});
-    /// Reports that it did `what`, although `revocation` is committed. Ignores the time that a
-    /// record needs to reach a node without faults.
+    /// Reports that the emitter of `event` did `what` although `revocation` was already committed.
+    /// Nothing is reported within the time that a record normally needs to reach a node.
     void report_stale(const sim::Event& event, const std::string& what,
                       const SecurityLog::Change& revocation);
-    /// Adds a violation that only the end of the run shows.
+    /// Adds a violation without raising the alarm. Used for violations that are detected only at
+    /// the end of the run.
     void add(Anomaly anomaly, std::string node, std::string summary, std::string expected,
              std::vector<WitnessStep> witness);
 
@@ -48,7 +52,8 @@ protected:
     Findings findings_;
 
 private:
-    std::map<sim::ProcessId, std::size_t> first_;  // Indexes in findings_.violations.
+    /// For each process, the index of its first violation in findings_.violations.
+    std::map<sim::ProcessId, std::size_t> first_;
     sim::Duration stale_for_ = sim::Duration::zero();
     std::optional<Violation> stale_;
 };

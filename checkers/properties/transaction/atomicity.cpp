@@ -23,23 +23,25 @@ using state::SendRef;
 using state::Transaction;
 using state::WrittenBatch;
 
-/// Violations of the atomicity of a transaction.
+/// The ways in which a transaction can violate atomicity.
 enum class Breach : std::uint8_t {
-    kTorn,            // Only some of its records are committed.
-    kNotCommitted,    // The producer was told that it is committed.
-    kNotAborted,      // The producer was told that it is aborted.
-    kFalselyRefused,  // The producer was told that it is certainly not committed.
+    kTorn,          // Only some of the transaction's records are committed.
+    kNotCommitted,  // The transaction was reported as committed, but is aborted.
+    kNotAborted,    // The transaction was reported as aborted, but is committed.
+    /// The commit was reported as definitely failed, but the transaction is committed.
+    kFalselyRefused,
 };
 
 struct BrokenTransaction {
-    std::uint32_t number;  // Index in Transactions.
+    std::uint32_t number;  // An index into Transactions::all().
     TransactionTally tally;
     Breach breach;
 };
 
-/// Returns true if a real producer may have aborted the send without an EndTxn, before it began the
-/// transaction that it committed. Only such a send of a real producer ends without an
-/// acknowledgement before the EndTxn.
+/// Returns true if the send may belong to an earlier transaction that a real producer aborted
+/// without an EndTxn request. We recognize such a send because it ends without an acknowledgement
+/// before the EndTxn of the committed transaction. No other send of a real producer ends in this
+/// way.
 bool is_abandoned_send(SendRef ref, const RunState& run) {
     const Ledger& ledger = run.ledger();
     const state::Send send = ledger.sends().at(ref);

@@ -31,8 +31,10 @@ struct Opened {
     std::int64_t first;
     std::int64_t producer_id;
     sim::EventId began;
-    sim::EventId ended;   // kNoEvent if that is unknown.
-    sim::EventId stable;  // Not before this may consumers pass it. kNever if it stays open.
+    sim::EventId ended;  // kNoEvent if the end is unknown.
+    /// The event after which consumers may read past the transaction. kNever if the transaction
+    /// stays open.
+    sim::EventId stable;
 };
 
 Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const state::Logs& logs) {
@@ -44,8 +46,9 @@ Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const state::L
     return opened;
 }
 
-/// Returns the committed marker after a batch of a deleted topic, or kNoNumber. Its last leader may
-/// have lost the marker, and no election has shown whether the other replicas had it.
+/// For a batch in a deleted topic, returns the producer's next committed marker, or kNoNumber. The
+/// last leader may have lost that marker. Because no election followed, we cannot know whether the
+/// other replicas had the marker.
 std::uint32_t marker_before_deletion(const WrittenBatch& batch, const state::Logs& logs) {
     if (!logs.partitions()[batch.partition].topic_deletion()) return kNoNumber;
     const auto found = std::ranges::find_if(logs.written(), [&](const WrittenBatch& each) {
@@ -58,8 +61,9 @@ std::uint32_t marker_before_deletion(const WrittenBatch& batch, const state::Log
                : static_cast<std::uint32_t>(found - logs.written().begin());
 }
 
-/// Returns the transaction of a record. Its producer shows that it was open until the commit began.
-/// Requires: the record is in a transaction.
+/// Returns the transaction that contains a record. If the append is unknown, we use the producer's
+/// events, which show that the transaction was open until the commit started.
+/// Requires: The record must be part of a transaction.
 Opened opened_at(std::int64_t offset, const OffsetRow& row, const Ledger& ledger) {
     if (row.written != kNoNumber) {
         const WrittenBatch& batch = ledger.logs().written()[row.written];
@@ -71,7 +75,8 @@ Opened opened_at(std::int64_t offset, const OffsetRow& row, const Ledger& ledger
             transaction.end_began == kNoEvent ? kNever : transaction.end_began};
 }
 
-/// The events at which the offsets of a partition become stable.
+/// Determines when the offsets of a partition become stable, which means visible to read_committed
+/// consumers.
 class StableOffsets {
 public:
     StableOffsets(const Ledger& ledger, std::uint32_t partition) {
@@ -84,7 +89,8 @@ public:
                 logs));
         }
         if (ledger.sees_nodes()) return;
-        // Only a commit that its producer asked for has a time that a client knows.
+        // Without events from the nodes, we know when a transaction ended only if its producer
+        // requested a commit.
         const std::int64_t log_start = ledger.log_start_seen(partition);
         ledger.record_index().offsets(partition).for_each(
             [&](std::int64_t offset, const OffsetRow& row) {
@@ -97,7 +103,7 @@ public:
             });
     }
 
-    /// Returns the open transaction that kept an offset from being stable at an event, or null.
+    /// Returns the open transaction that prevented `offset` from being stable at `event`, or null.
     const Opened* open_at(std::int64_t offset, sim::EventId event) const {
         auto index = static_cast<std::size_t>(
             std::ranges::upper_bound(all_, offset, {}, &Opened::first) - all_.begin());
@@ -116,14 +122,16 @@ private:
     }
 
     std::vector<Opened> all_;
-    std::vector<sim::EventId> stable_from_;  // For offsets from each transaction on.
+    /// stable_from_[i] is the event at which the transactions all_[0] to all_[i] are all stable.
+    std::vector<sim::EventId> stable_from_;
 };
 
 struct DirtyRead {
     const ReadSpan* read_span;
     Delivery delivery;
     OffsetRow row;
-    Opened transaction;  // That was aborted, or that the reader did not wait for.
+    /// The transaction that was aborted, or that was still open when the record was read.
+    Opened transaction;
 };
 
 class DirtyReadSearch {
@@ -151,7 +159,7 @@ public:
 private:
     void look_at(const ReadSpan& read_span, const Delivery& delivery) {
         const auto row = ledger_.record_index().offsets(read_span.partition).find(delivery.offset);
-        // Another record is there now: the one that was read is lost.
+        // Skip the delivery if its record was lost and the offset now holds a different record.
         if (!row || row->send != delivery.send) return;
         if (ledger_.sees_nodes()) {
             if (row->written == kNoNumber) return;
@@ -164,20 +172,23 @@ private:
             return;
         }
         const Opened* open = stable_[read_span.partition].open_at(delivery.offset, delivery.event);
-        // A transaction that began after the read is in another log, which replaced that one.
+        // If the transaction started after the read, it belongs to a newer log that replaced the
+        // log that the reader saw.
         if (open && open->began < delivery.event)
             found_.push_back({&read_span, delivery, *row, *open});
     }
 
     const Ledger& ledger_;
     const RunState& run_;
-    std::vector<StableOffsets> stable_;  // By partition.
+    std::vector<StableOffsets> stable_;  // Indexed by partition.
     std::vector<DirtyRead> found_;
     std::int64_t delivered_ = 0;
-    std::int64_t aborted_ = 0;  // Delivered though their transactions are aborted.
+    /// The number of delivered records that belong to aborted transactions.
+    std::int64_t aborted_ = 0;
 };
 
-/// Adds the transaction of a send to the subjects of the verdict. Returns its name.
+/// Adds the transaction of a send to the subjects of the verdict. Returns the name of the
+/// transaction.
 std::string about_transaction(PropertyVerdict& verdict, const Ledger& ledger, state::SendRef send) {
     const std::uint32_t number =
         send.known() ? ledger.sends().at(send).transaction : state::kNoNumber;
@@ -227,7 +238,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     builder.close();
 }
 
-/// The scope has the transaction that the reader did not wait for, or that was aborted.
+/// The scope of the violation names the transaction that was aborted, or that was still open when
+/// the record was read.
 Violation violation_of(const DirtyRead& found, const RunState& run) {
     const Ledger& ledger = run.ledger();
     const Opened& opened = found.transaction;
@@ -243,7 +255,8 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
     const bool is_own =
         fate != TransactionFate::kNone &&
         opened_at(found.delivery.offset, found.row, ledger).producer_id == opened.producer_id;
-    // Until the marker is committed, a loss can change the outcome that the reader relied on.
+    // Until the marker is committed, a loss of records can still change the outcome of the
+    // transaction.
     const sim::EventId closed = opened.stable == kNever ? run.last_event() : opened.stable;
     return {
         .anomaly = is_aborted ? Anomaly::kAbortedRead
@@ -262,7 +275,8 @@ Findings check_read_committed(const RunState& run) {
     Findings findings{.property = Property::kReadCommitted};
     for (const DirtyRead& each : search.search())
         findings.violations.push_back(violation_of(each, run));
-    // The first case is the example in the output. An aborted read is worse than an early read.
+    // The output shows the first violation as its example. We put aborted reads first, because they
+    // are worse than early reads.
     sim::stable_sort(findings.violations, {},
                      [](const Violation& each) { return each.anomaly != Anomaly::kAbortedRead; });
     findings.was_tested = search.delivered() > 0 && !ledger.transactions().all().empty();

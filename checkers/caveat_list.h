@@ -9,7 +9,7 @@ namespace assize::checkers {
 
 /// Returns the known causes of violations, sorted by id.
 std::vector<const CaveatInfo*> list_caveats();
-/// Returns null if no caveat has that id.
+/// Returns null if no caveat has this id.
 const CaveatInfo* find_caveat(std::string_view id);
 
 }  // namespace assize::checkers

@@ -29,7 +29,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// A property that needs no events of its own.
+/// A checker that receives no events. It finds violations by searching the state of the run.
 class SearchedProperty final : public PropertyChecker {
 public:
     using Search = std::function<Findings(const RunState&)>;
@@ -43,7 +43,8 @@ private:
     Answers answers_;
 };
 
-/// Adds the cause to each doubt about records that a consumer has not read, if it is still refused.
+/// Extends the description of each doubt (undecided case) about records that a consumer has not
+/// read. If the brokers still deny access to the consumer, the reason for the denial is appended.
 void name_refusals(Findings& findings, const RunState& run) {
     if (!run.healing().ended) return;
     for (Violation& doubt : findings.doubts) {
@@ -118,7 +119,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
             const PartitionHistory& history = run_.partition_history();
             return history.log_of_leader(partition, model::LeaderEpoch(epoch)).epoch_at(offset);
         });
-    // The white box sees each event first: it subscribed before.
+    // The white box sees each event before this object does, because the white box subscribed
+    // first.
     trace_.subscribe(*this);
     add_checkers();
 }
@@ -212,7 +214,8 @@ bool CheckerSet::is_pending() const {
                                [&](const auto& checker) { return checker->is_pending(run_); });
 }
 
-/// Most runs violate no promise, and need no caveat to look at them.
+/// Searches for known causes, but only for the anomalies that violate a promised guarantee. Most
+/// runs have no such anomaly, so they skip the search.
 void CheckerSet::observe_causes(const std::vector<Findings>& all) {
     Anomalies wanted;
     for (const Findings& findings : all) {
@@ -300,7 +303,7 @@ VerdictSoFar CheckerSet::so_far(std::vector<Expectation> expectations, CaveatPol
         answer.awaiting_end.back().status = Status::kUndecided;
         answer.awaiting_end.back().summary = "it is decided at the end of the run";
     }
-    // Only a violation can meet or fail an expectation before the end.
+    // Before the run ends, an expectation can be decided only if its guarantee is already violated.
     std::erase_if(expectations, [&](const Expectation& each) {
         const PropertyVerdict* property = known.find(each.property);
         return !property || property->status != Status::kViolated;

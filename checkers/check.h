@@ -32,16 +32,18 @@
 namespace assize::checkers {
 
 struct CheckerSetOptions {
-    /// Called once, at the first event that breaks a promised property for no known cause: it may
-    /// stop the run. Not called for violations that only the end of a run can show, such as a loss.
+    /// Called once, at the first event that violates a promised guarantee without a known cause.
+    /// The callback may stop the run. It is not called for violations that only the end of a run
+    /// can show, such as a lost record.
     std::function<void(Property)> on_violation = {};
 };
 
-/// Checks a run: sees each fact, and returns at the end which guarantees held.
-/// It must see the run from its first fact on. Memory and time are linear in the facts.
+/// Observes each event of a run, and reports at the end which guarantees held. A CheckerSet must
+/// exist before the first event of the run. Its memory and time are linear in the number of events.
 class CheckerSet final : public sim::TraceSubscriber {
 public:
-    /// Subscribes. Requires: the trace outlives this.
+    /// Subscribes to the trace.
+    /// Requires: The trace must outlive this object.
     CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions options = {});
     ~CheckerSet() override;
     CheckerSet(const CheckerSet&) = delete;
@@ -50,31 +52,37 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override { return is_run_of_sends(run); }
 
-    /// The answer, with a property each. Requires: it is called once, after the last fact.
-    /// An expectation of a property that there is not is never met.
+    /// Returns the verdict of the run, which has one entry for each guarantee. An expectation about
+    /// an unknown guarantee is never met.
+    /// Requires: This function must be called only once, after the last event.
     Verdict finish(const std::vector<Expectation>& expectations, CaveatPolicy policy = {});
 
-    /// Returns the answer so far, and changes nothing. With `earlier`, the properties that need a
-    /// search of all records keep its answers, and the time hardly grows with the records.
-    /// Requires: it is called between two facts, before finish(); RunConfig::sees_nodes.
+    /// Returns the verdict for the events so far, and changes no state. If `earlier` is not null,
+    /// the guarantees that need a search of all records reuse their results from `earlier`. The
+    /// cost of the call then hardly depends on the number of records.
+    /// Requires: The call must come between two events and before finish(). RunConfig::sees_nodes
+    /// must be true.
     VerdictSoFar so_far(std::vector<Expectation> expectations, CaveatPolicy policy,
                         const Verdict* earlier);
 
-    /// Returns true if a liveness property is not met yet. A run that ends now violates it.
+    /// Returns true if a liveness guarantee is not met yet, and would be violated if the run ended
+    /// now.
     bool is_pending() const;
 
-    /// Returns the setup, to add the clients and topics that appear during a run.
+    /// Returns the configuration, so that the caller can add the clients and topics that appear
+    /// during the run.
     RunConfig& setup() { return setup_; }
     const RunState& run_state() const { return run_; }
     const Contract& contract() const { return contract_; }
     const WhiteBox& white_box() const { return white_box_; }
     const Attribution& attribution() const { return attribution_; }
-    /// Returns the violations of all properties. Requires: finish() was called.
+    /// Returns the violations of all guarantees.
+    /// Requires: finish() must have been called.
     const std::vector<Findings>& findings() const { return findings_; }
 
 private:
     void add_checkers();
-    /// Adds a checker that checks facts while the run goes on.
+    /// Adds a checker that receives events during the run.
     template <class Checker>
     void add(std::unique_ptr<Checker> checker);
     void on_violation(Property property, const Violation& violation);
@@ -108,8 +116,8 @@ private:
     bool is_broken_ = false;
 };
 
-/// Returns the verdict that follows from properties and expectations. Sorts the properties and
-/// fills in which expectations are met.
+/// Builds a verdict from the results of the guarantees and from the expectations. Sorts the
+/// guarantees by name, and marks the expectations that are met.
 Verdict sum_up(std::vector<PropertyVerdict> properties, std::vector<Expectation> expectations);
 
 }  // namespace assize::checkers

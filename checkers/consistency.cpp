@@ -41,7 +41,8 @@ void assert_causes(const std::vector<GroupCause>& causes, std::int64_t repeated,
     CHECKER_ASSERT(skipped == 0, "each skipped record has one cause");
 }
 
-/// Compares the balance of the ledger, which exactly-once has, with the counts of the impact.
+/// Asserts that the counts of sends in the verdict for exactly-once delivery agree with the counts
+/// in `impact`.
 void assert_balance(const PropertyVerdict& exactly_once, const RunImpact& impact) {
     std::int64_t sends = 0;
     for (const auto& [name, count] : exactly_once.exposure) {

@@ -4,8 +4,8 @@
 
 namespace assize::checkers {
 
-/// Asserts that the parts of a finished verdict agree with each other, and that its witnesses
-/// name no event after `last`.
+/// Asserts that the parts of a finished verdict agree with each other, and that the verdict refers
+/// to no event after `last`.
 void assert_consistent(const Verdict& verdict, sim::EventId last);
 
 }  // namespace assize::checkers

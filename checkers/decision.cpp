@@ -29,7 +29,7 @@ constexpr auto kAnomalyNames = std::to_array<std::string_view>({
 // clang-format on
 static_assert(kAnomalyNames.size() == static_cast<std::size_t>(Anomaly::kUnverifiedWrite) + 1);
 
-/// Returns an element of PropertyVerdict::anomalies.
+/// Returns the name of a violation's anomaly, in the form that PropertyVerdict::anomalies uses.
 std::string anomaly_in_words(Property property, const Violation& violation) {
     const std::string name(kAnomalyNames.at(static_cast<std::size_t>(violation.anomaly)));
     if (category_of(property) != PropertyCategory::kLiveness) return name;
@@ -40,7 +40,8 @@ std::string anomaly_in_words(Property property, const Violation& violation) {
     return name;
 }
 
-/// Replaces the names of the consumers of the final check, which the user has not defined.
+/// Replaces the process names of the final readers in `text` with descriptions. The user did not
+/// define these consumers, and would not recognise their names.
 void name_final_reads(std::string& text) {
     for (const auto& [name, words] :
          {std::pair(kFinalReader, "the final read"),
@@ -138,7 +139,8 @@ void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
     if (!steps.empty()) keep_few(verdict.witness);
 }
 
-/// Describes the first doubt about a promise, or else the first of all.
+/// Describes the first doubt (undecided case) for which the guarantee is promised. If there is no
+/// such doubt, describes the first doubt in the list.
 void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict) const {
     const auto is_promised = [&](const Violation& each) {
         return contract_.of(findings.property, each).is_promised();

@@ -11,24 +11,28 @@
 
 namespace assize::checkers {
 
-/// Decides on a property, from the violations that its checker found, the contract, and their
-/// causes.
+/// Decides the verdict for a guarantee. The decision combines the violations that the checker
+/// found, the guarantees that Kafka gives (Contract), and the known causes of the violations
+/// (Attribution).
 class Decision {
 public:
-    /// Requires: all outlive this; the attribution has observed the anomalies that are promised.
+    /// Requires: The arguments must outlive this object. Attribution::observe() must have been
+    /// called for the anomalies that violate a promised guarantee.
     Decision(const Contract& contract, const Attribution& attribution, const CaveatPolicy& policy)
         : contract_(contract), attribution_(attribution), policy_(policy) {}
 
-    /// Returns the verdict, which describes the most severe violation.
+    /// Returns the verdict for one guarantee. The verdict describes the most severe violation.
     PropertyVerdict verdict_on(const Findings& findings) const;
-    /// Returns whether a violation breaks a promise, with its cause taken into account.
+    /// Returns whether Kafka guarantees that this violation does not happen, taking the cause of
+    /// the violation into account.
     Promise promise_broken_by(Property property, const Violation& violation) const;
 
 private:
-    /// From the mildest on.
+    /// The least severe value comes first.
     enum class Severity : std::uint8_t {
-        kNotPromised,   // By the configuration.
-        kWithinLimits,  // The cause is a limit, or outside the fault model.
+        kNotPromised,  // Kafka does not give the guarantee with this configuration.
+        /// The cause is a limit of Kafka, or a fault that Kafka does not claim to tolerate.
+        kWithinLimits,
         kAllowed,
         kOpen,
         kKafkaBug,
@@ -36,7 +40,7 @@ private:
         kUnexplained,
     };
     struct Judged {
-        std::function<void(PropertyVerdict&)> describe;  // Only of the worst violation.
+        std::function<void(PropertyVerdict&)> describe;  // Set only for the worst violation.
         Guarantee guarantee;
         const Occurrence* cause;
         Severity severity;

@@ -30,7 +30,7 @@ const PropertyVerdict* Verdict::leading() const {
     return lead_of(*this).property;
 }
 
-// --- The result.
+// --- The result of a run.
 
 std::vector<Objection> objections_to(const Verdict& verdict) {
     using enum Objection::Kind;
@@ -53,7 +53,7 @@ std::vector<Objection> objections_to(const Verdict& verdict) {
     for (const ImpactTotal& each : verdict.run_impact.impacts) {
         if (!verdict.is_strict || each.impact > Impact::kStuck) continue;
         const PropertyVerdict* property = verdict.find(each.property);
-        // Unlike --allow, an expectation does not make an impact acceptable.
+        // --allow makes an impact acceptable, but an expectation of the scenario does not.
         if (property && property->choice == CaveatChoice::kAllowed &&
             !std::ranges::count(verdict.expectations, property->caveat->id, &Expectation::caveat))
             continue;
@@ -93,7 +93,7 @@ void settle(Verdict& verdict) {
                                                       : Result::kUndecided;
 }
 
-// --- The lead.
+// --- The lead: the result that a report shows first.
 
 namespace {
 
@@ -101,7 +101,8 @@ bool is_about_records(const ImpactTotal& impact) {
     return impact.impact <= Impact::kReordered;
 }
 
-/// Looks for each kind of lead, the most urgent first.
+/// Finds the result that a report shows first. Tries each Lead::Kind, starting with the most
+/// urgent.
 class LeadSearch {
 public:
     explicit LeadSearch(const Verdict& verdict) : verdict_(verdict) {}
@@ -133,7 +134,8 @@ private:
                !verdict_.is_accepted(property) && (caveats == Caveats::kAny || !property.caveat);
     }
 
-    /// Returns the broken promise that had the worst impact.
+    /// Among the promised guarantees that were violated, returns the guarantee with the worst
+    /// impact.
     std::optional<Lead> broken(Caveats caveats) const {
         for (const ImpactTotal& impact : verdict_.run_impact.impacts) {
             const PropertyVerdict* property = verdict_.find(impact.property);
@@ -146,7 +148,8 @@ private:
         return std::nullopt;
     }
 
-    /// Returns the first expectation that is not met, or else the first limit that is exceeded.
+    /// Returns the first unmet expectation. If all expectations are met, returns the first exceeded
+    /// limit.
     std::optional<Lead> against_scenario() const {
         for (const Objection& each : objections_to(verdict_)) {
             if (each.limit) return Lead{.kind = Lead::Kind::kOverLimit, .limit = each.limit};
@@ -165,8 +168,10 @@ private:
         return Lead{.kind = Lead::Kind::kUndecided};
     }
 
-    /// A consumer that is stuck for a known cause, or refused, leads before its usual symptoms:
-    /// records of a group that nothing promised to process only once, and a doubt about delivery.
+    /// Replaces `lead` with its cause if `lead` is only a symptom. The cause is a consumer that is
+    /// stuck for a known reason, or whose requests are rejected. Such a consumer has two usual
+    /// symptoms: its group repeats records (which Kafka allows), or a guarantee about delivery is
+    /// undecided.
     Lead cause_of(const Lead& lead) const {
         const PropertyVerdict* symptom = lead.property;
         if (!symptom || symptom->caveat) return lead;
@@ -183,7 +188,8 @@ private:
         return lead;
     }
 
-    /// A loss leads in any case. Otherwise a scenario is about what it expects to break.
+    /// Returns the impact to show first. Lost records always come first. Next come the violations
+    /// that the scenario expects or allows, because the scenario was written to show them.
     Lead impact() const {
         const auto& impacts = verdict_.run_impact.impacts;
         if (!impacts.empty() && impacts.front().impact == Impact::kLost)
@@ -233,7 +239,7 @@ void mark_incomplete(Verdict& verdict) {
     std::erase_if(verdict.expectations, [&](const Expectation& each) {
         return !each.met && !is_violated(each.property);
     });
-    // A client or node that had no time to recover is not stuck.
+    // A client or node does not count as stuck if it had no time to recover.
     std::erase_if(verdict.run_impact.impacts, [&](const ImpactTotal& each) {
         return each.impact == Impact::kStuck && !is_violated(each.property);
     });

@@ -19,25 +19,26 @@
 
 namespace assize::checkers {
 
-/// What a run says about a promise.
+/// The result of a run for one guarantee.
 enum class Status : std::uint8_t {
     kHeld,
     kViolated,
-    kVacuous,    // Nothing in the run could have broken it.
-    kUndecided,  // The evidence did not arrive in time, or is not in the trace.
+    kVacuous,    // Not exercised: nothing in the run could have violated the guarantee.
+    kUndecided,  // The evidence did not arrive in time, or is missing from the trace.
 };
 ENUM_NAMES(Status);
 
-/// Whether Kafka promises a property: by the configuration, and within its documented limits.
+/// Whether Kafka gives a guarantee, considering the configuration and Kafka's documented limits.
 enum class Promise : bool { kNone, kPromised };
 
-/// One event of a witness, and what it has to do with it: "the promise", "drops x=41".
+/// One event in a witness, which is a short list of events that show how a violation happened.
+/// `role` describes the meaning of the event, for example "the promise" or "drops x=41".
 struct WitnessStep {
     sim::EventId event;
     std::string role;
 };
 
-/// As sim::Subject, but it outlives the trace.
+/// A copy of a sim::Subject that stays valid after the trace is destroyed.
 struct SubjectRange {
     std::string kind;
     std::string name;
@@ -47,168 +48,200 @@ struct SubjectRange {
     bool operator==(const SubjectRange&) const = default;
 };
 
-/// The verdict on one property. Its names are a contract (docs/reports.md).
+/// The verdict for one guarantee. The field names appear in reports and must not change
+/// (docs/reports.md).
 struct PropertyVerdict {
-    std::string name;  // Such as "durability.acked-survives".
+    std::string name;  // For example, "durability.acked-survives".
     Promise promise = Promise::kNone;
-    std::string reason;  // What it follows from that it is promised or not, in a sentence.
+    std::string reason;  // A sentence that explains why Kafka does or does not give the guarantee.
     Status status = Status::kVacuous;
 
-    // When violated or undecided: the first case, in the user's words.
+    // If the guarantee is violated or undecided, these fields describe the first case to the user.
     std::string summary = {};   // "record p1/41 of orders-0 was acknowledged and then lost"
     std::string expected = {};  // "orders-0@41 = p1/41, readable from 2192.880 ms on"
     std::string observed = {};  // "reader-1 read orders-0 up to 57: nothing at 41"
-    std::vector<WitnessStep> witness = {};    // At most seven, in order of time.
-    std::vector<SubjectRange> subjects = {};  // What to slice a timeline by.
-    std::int64_t cases = 0;                   // How many there are in all.
+    /// At most seven events that show how the case happened, in chronological order.
+    std::vector<WitnessStep> witness = {};
+    /// The subjects, such as ranges of records, by which to filter a timeline.
+    std::vector<SubjectRange> subjects = {};
+    std::int64_t cases = 0;  // The total number of cases.
 
-    /// Counts of the things at risk, by name: "acknowledged": 412, "lost": 2.
+    /// Counts that show how much the run exercised the guarantee, by name. For example,
+    /// "acknowledged": 412 and "lost": 2.
     std::map<std::string, std::int64_t> exposure = {};
-    /// The group or pipeline (its group.id) whose records the first case is about; else empty. Not
-    /// written to files.
+    /// The group.id of the group or pipeline that the first case is about. Empty if the case is not
+    /// about a group or pipeline. This field is not written to files.
     std::string group = {};
 
-    /// The known cause of the first case, which `reason` then describes. Null if it has none.
+    /// The known cause of the first case, or null if the cause is unknown. If this field is set,
+    /// `reason` describes the cause.
     const CaveatInfo* caveat = nullptr;
-    CaveatChoice choice = CaveatChoice::kNone;    // For that caveat.
+    CaveatChoice choice = CaveatChoice::kNone;  // Whether the user has allowed or denied `caveat`.
     std::vector<const CaveatInfo*> caveats = {};  // The known causes of all cases, sorted by id.
-    /// The kinds of all cases that are as serious as the first one, sorted: "lost-write". A lack of
-    /// progress also has its subject: "consumer-behind of orders-0".
+    /// The sorted anomaly names, such as "lost-write", of all cases that are as serious as the
+    /// first case. For a liveness guarantee, the name also says what is stuck, for example
+    /// "consumer-behind of orders-0".
     std::vector<std::string> anomalies = {};
 
-    /// Returns true if the run has a violation, even if an open caveat leaves that undecided.
+    /// Returns true if the run has a violation. This includes a violation that counts as undecided
+    /// because of its cause (see CaveatInfo::is_open()).
     bool has_violation() const { return status == Status::kViolated || caveat; }
 };
 
-/// The kinds of faults of a consumer group with a record.
+/// The ways in which a consumer group can process a record incorrectly.
 enum class GroupAnomaly : std::uint8_t {
-    kRepeated,  // It processed the record more than once.
-    kSkipped,   // It passed the record without processing it.
+    kRepeated,  // The group processed the record more than once.
+    kSkipped,   // The group moved past the record without processing it.
 };
 ENUM_NAMES(GroupAnomaly);
 
-/// One cause of repeated or skipped records of a group.
+/// One reason why a group repeated or skipped records.
 struct GroupCause {
     GroupAnomaly anomaly;
-    std::int64_t records;  // Repeated or skipped for this cause.
+    std::int64_t records;  // The number of records that were repeated or skipped for this reason.
     std::string cause;     // "consumer-2 crashed after it processed orders-0@41..48 and before ..."
-    std::vector<WitnessStep> witness = {};  // Of the first of these records, in order of time.
-    std::string kind =
-        {};  // The kind of the cause, such as "crash_before_commit": docs/reports.md.
-    Promise promise = Promise::kNone;  // Whether this was promised not to happen.
+    /// The events that show what happened to the first of the records, in chronological order.
+    std::vector<WitnessStep> witness = {};
+    /// The kind of cause, such as "crash_before_commit". See docs/reports.md.
+    std::string kind = {};
+    /// Whether Kafka guarantees that this anomaly does not happen.
+    Promise promise = Promise::kNone;
 };
 
-/// The pace of a group or pipeline that is behind only because its application is slow. All zero
-/// for any other.
+/// The processing rate of a group or pipeline that is behind only because its application is slow.
+/// For any other group or pipeline, all fields are zero.
 struct Backlog {
-    sim::Duration needs = sim::Duration::zero();  // For the rest, by the member that needs longest.
-    double written_per_second = 0;                // To its topics, while they were written.
-    double processed_per_second = 0;              // By its slow members, at the end of the run.
-    /// The limit that such load reaches first: "retention.ms=604800000". Empty if there is none.
+    /// The time that the slowest member needs to process its remaining records.
+    sim::Duration needs = sim::Duration::zero();
+    /// The rate at which producers wrote to the group's topics, while they were writing.
+    double written_per_second = 0;
+    /// The rate at which the slow members processed records at the end of the run.
+    double processed_per_second = 0;
+    /// The retention limit that this load reaches first, such as "retention.ms=604800000". Empty if
+    /// there is no such limit.
     std::string retention = {};
-    /// The time of writing at these rates after which it deletes unread records. Zero: never.
+    /// How long the load can continue at these rates before retention deletes unread records. Zero
+    /// means that retention never deletes unread records.
     sim::Duration retention_after = sim::Duration::zero();
-    bool is_overtaken = false;  // It would delete some of the rest, even without further writes.
+    /// True if retention would delete some of the remaining records even without further writes.
+    bool is_overtaken = false;
 };
 
-/// The records that a consumer group had to process, and the result.
-/// Invariant: the causes of an anomaly account for all of its records.
+/// Counts what happened to the records that a consumer group had to process.
+/// Invariant: Each repeated or skipped record is counted in exactly one of the `causes`.
 struct GroupSummary {
     std::string group;  // group.id
     std::int64_t processed_once = 0;
     std::int64_t repeated = 0;
     std::int64_t skipped = 0;
-    std::int64_t never_seen = 0;  // Deleted or lost from the log before the group read them.
-    std::int64_t behind = 0;      // Still to be processed when the run ended.
-    std::vector<GroupCause> causes = {};  // The one of most records first.
-    std::int64_t before_start = 0;        // Below the positions at which the group began.
+    std::int64_t never_seen = 0;  // Records that were deleted or lost before the group read them.
+    std::int64_t behind = 0;      // Records that were not processed yet when the run ended.
+    std::vector<GroupCause> causes = {};  // Sorted by number of records, largest first.
+    std::int64_t before_start = 0;        // Records below the offsets at which the group started.
     Backlog backlog = {};
 };
 
-/// The inputs of a pipeline (PipelineSetup), and their results in the topic that it writes.
-/// Invariant: the causes of an anomaly account for all of its records.
+/// Counts what happened to the input records of a pipeline (see PipelineSetup).
+/// Invariant: Each repeated or lost input is counted in exactly one of the `causes`.
 struct PipelineSummary {
-    std::string group;                // group.id of its consumers.
-    std::string output;               // The topic that it writes.
+    std::string group;                // The group.id of the pipeline's consumers.
+    std::string output;               // The topic that the pipeline writes to.
     std::int64_t processed_once = 0;  // Inputs with one committed output.
-    std::int64_t repeated = 0;        // Inputs with more than one.
-    std::int64_t lost = 0;            // Inputs with none, though the group has passed them.
-    std::int64_t behind = 0;          // Inputs still to be processed when the run ended.
-    /// Committed outputs whose fold is not that of all inputs of the key in the order of the log.
+    std::int64_t repeated = 0;        // Inputs with more than one committed output.
+    /// Inputs that the group has moved past, but that have no committed output.
+    std::int64_t lost = 0;
+    std::int64_t behind = 0;  // Inputs that were not processed yet when the run ended.
+    /// The number of committed outputs with a wrong fold. The fold is an aggregate that must cover
+    /// all inputs of the key, in log order.
     std::int64_t wrong_folds = 0;
-    std::int64_t committed = 0;  // Transactions.
-    std::int64_t aborted = 0;    // The same.
-    /// The one of most records first. A lost input is a skipped one (GroupAnomaly::kSkipped).
+    std::int64_t committed = 0;  // The number of committed transactions.
+    std::int64_t aborted = 0;    // The number of aborted transactions.
+    /// Sorted by number of records, largest first. A lost input counts as GroupAnomaly::kSkipped.
     std::vector<GroupCause> causes = {};
     Backlog backlog = {};
 };
 
-/// The requests of clients that ended with one error, and whether they took effect. An outcome that
-/// is definite ("fail") but took effect is a fault, whether or not anybody reads the record.
+/// Counts the client requests that ended with one particular error, by whether they took effect. A
+/// request that definitely failed ("fail") but took effect is a violation, even if no consumer
+/// reads the record.
 struct ErrorSummary {
     std::string request;  // "send", "commit_transaction", "abort_transaction" or "commit_offset".
-    std::string error;    // Kafka's name; empty for requests that succeeded.
-    std::string outcome;  // "ok", "fail", or "info": the client cannot know.
+    std::string error;    // Kafka's name for the error. Empty for requests that succeeded.
+    std::string outcome;  // "ok", "fail", or "info" if the client cannot know the outcome.
     std::int64_t applied = 0;
     std::int64_t not_applied = 0;
-    std::int64_t undecided = 0;  // The run does not show it.
+    /// Requests for which the run does not show whether they took effect.
+    std::int64_t undecided = 0;
 };
 
-/// A statement of a scenario about a property or a caveat. Without one, what is promised must hold.
+/// A result that a scenario expects for a guarantee or a caveat. A promised guarantee that has no
+/// expectation must hold.
 struct Expectation {
     std::string property;
     Status expected = Status::kHeld;
     bool met = false;
-    /// If not empty, a violation must have this cause, which is allowed. `property` is empty then.
+    /// The id of a caveat, or empty. If the id is set, the caveat must be the cause of some
+    /// violation. The caveat is then allowed, and `property` is empty.
     std::string caveat = {};
 };
 
 enum class Result : std::uint8_t { kHeld, kViolated, kUndecided };
 ENUM_NAMES(Result);
 
-/// The answer about a run.
-/// Invariant: properties are sorted by name, and settle() has decided `result`.
+/// The verdict of a run.
+/// Invariant: `properties` is sorted by name, and settle() has set `result`.
 struct Verdict {
     Result result = Result::kUndecided;
     std::vector<PropertyVerdict> properties;
     std::vector<Expectation> expectations = {};
-    std::vector<GroupSummary> groups = {};        // By group; empty if the run has no groups.
+    std::vector<GroupSummary> groups = {};  // Sorted by group. Empty if the run has no groups.
     std::vector<PipelineSummary> pipelines = {};  // In the order of RunConfig::pipelines.
-    std::vector<ErrorSummary> errors = {};        // By request and error.
+    std::vector<ErrorSummary> errors = {};        // Sorted by request and error.
     RunImpact run_impact = {};
-    std::vector<Advice> advice = {};  // For the impacts of the run, the worst first.
-    /// True if a cause occurred that may explain any later violation, in any part of the cluster.
+    /// Advice on how to prevent the impacts of the run, starting with the worst impact.
+    std::vector<Advice> advice = {};
+    /// True if the run has a known cause that may explain any later violation anywhere in the
+    /// cluster.
     bool has_unscoped_caveat = false;
-    std::vector<DeliverySummary> deliveries = {};  // Of a real application.
+    std::vector<DeliverySummary> deliveries = {};  // The deliveries of a real application.
     std::vector<MissingCheck> missing_checks = {};
-    std::optional<ClientsSummary> clients = std::nullopt;  // Only of a session.
-    /// The properties that the run has no facts for, by name. They are not in `properties`.
+    /// Set only for a session with real clients.
+    std::optional<ClientsSummary> clients = std::nullopt;
+    /// The names of the guarantees that could not be checked because the run is missing the
+    /// necessary events. These guarantees are not in `properties`.
     std::vector<std::string> not_checked = {};
     std::vector<LimitVerdict> limits = {};
-    /// Reasons beside the properties for which the run cannot pass: "fault 1 (crash) never fired".
+    /// Reasons why the run cannot pass that are not about a guarantee, for example "fault 1 (crash)
+    /// never fired".
     std::vector<std::string> unknowns = {};
-    bool is_strict = false;  // --strict: an impact fails the run even if no guarantee covers it.
+    /// True with --strict. An impact then fails the run even if no guarantee is violated.
+    bool is_strict = false;
 
-    /// Returns true if the status of a property is the expected one, or its caveat is allowed.
+    /// Returns true if the guarantee has the expected status, or if its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;
-    /// Returns the known causes of the violations of all properties, sorted by id.
+    /// Returns the known causes of all violations, sorted by id.
     std::vector<const CaveatInfo*> caveats() const;
-    /// Returns null if there is no such property. Names come from files and the command line.
+    /// Returns null if no guarantee has this name. The name may come from a file or from the
+    /// command line.
     const PropertyVerdict* find(std::string_view name) const;
     const PropertyVerdict* find(Property property) const { return find(to_string(property)); }
-    /// Returns the property that explains the worst that befell the users (Lead): a broken
-    /// promise, an expectation that is not met, or an impact that nothing promised to prevent. Null
-    /// if there was none, or no property explains it.
+    /// Returns the guarantee that explains the most important result of the run (see Lead). That
+    /// result can be a violation, an unmet expectation, or an impact that Kafka allows. Returns
+    /// null if there is no such result, or if no guarantee explains it.
     const PropertyVerdict* leading() const;
 };
 
-/// One reason for which a run fails. It refers to the verdict.
+/// One reason why a run fails. The pointers point into the verdict.
 struct Objection {
     enum class Kind : std::uint8_t {
-        kViolated,       // `property` is violated, and was promised or expected to hold.
-        kNotAsExpected,  // Another `expectation` is not met; `property` is null if it has none.
-        kOverLimit,      // `limit` is exceeded.
-        kImpact,         // Only if the verdict is strict: `impact`, with its `property` if any.
+        kViolated,  // `property` is violated, although it was promised or expected to hold.
+        /// `expectation` is not met for another reason. `property` is null if the expectation names
+        /// no known guarantee.
+        kNotAsExpected,
+        kOverLimit,  // `limit` is exceeded.
+        /// The verdict is strict, and the run had `impact`. `property` explains the impact, or is
+        /// null.
+        kImpact,
     };
     Kind kind;
     const PropertyVerdict* property = nullptr;
@@ -217,65 +250,71 @@ struct Objection {
     const ImpactTotal* impact = nullptr;
 };
 
-/// Returns the reasons for which a run fails, in the order of their kinds. This is the only
-/// definition of failure: every command and test fixture derives its result from it.
+/// Returns the reasons why a run fails, ordered by Objection::Kind. This function is the only
+/// definition of failure. Every command and test fixture derives its result from it.
 std::vector<Objection> objections_to(const Verdict& verdict);
 
-/// Returns true if a property leaves the run undecided. Records that could not be checked do so
-/// whatever was promised.
+/// Returns true if this guarantee makes the run undecided. Acknowledged records that could not be
+/// checked make the run undecided even if Kafka does not guarantee that they survive.
 bool is_open(const Verdict& verdict, const PropertyVerdict& property);
 
-/// Returns the first reason for which a run cannot pass even without an objection; empty if there
-/// is none.
+/// Returns the first reason why the run cannot pass even if nothing makes it fail. Returns an empty
+/// string if there is no such reason.
 std::string why_undecided(const Verdict& verdict);
 
-/// Sorts the properties, marks the expectations that are met, and decides the result: violated if
-/// there is an objection, else undecided if there is a reason for that, else held.
-/// Must be called again after each change of a verdict.
+/// Sorts the guarantees, marks the expectations that are met, and sets the result. The result is
+/// kViolated if objections_to() returns a reason. Otherwise it is kUndecided if why_undecided()
+/// returns a reason, and kHeld if not.
+/// Call this function again after each change to the verdict.
 void settle(Verdict& verdict);
 
-/// The answer about a run that goes on. Nothing that is in flight counts as a violation.
+/// The verdict of a run that is still in progress. An operation that is still in flight does not
+/// count as a violation.
 struct VerdictSoFar {
-    /// The properties that can be decided now; kHeld means so far. Its impact has only the counts
-    /// and totals of records, its groups only their repetitions, and it has no advice.
+    /// The verdict for the guarantees that can be decided now. kHeld means that the guarantee has
+    /// held so far. This verdict is partial: `run_impact` has only the counts and totals of
+    /// records, `groups` has only the repeated records, and `advice` is empty.
     Verdict verdict;
-    std::vector<PropertyVerdict> awaiting_end = {};  // All others, as undecided.
+    /// The remaining guarantees, each with the status kUndecided.
+    std::vector<PropertyVerdict> awaiting_end = {};
 };
 
-/// The finding of a run that its reader has to see first: the worst that befell the users,
-/// promised or not.
+/// The result that a report shows first. It is the worst thing that happened to the users, whether
+/// or not Kafka guarantees to prevent it.
 struct Lead {
-    /// By urgency.
+    /// The most urgent kind comes first.
     enum class Kind : std::uint8_t {
-        kBroken,         // A promised property is violated, and the scenario did not expect it.
+        /// A promised guarantee is violated, and the scenario did not expect the violation.
+        kBroken,
         kNotAsExpected,  // An expectation of the scenario is not met.
         kOverLimit,      // A limit of the scenario is exceeded.
         kRecords,        // Records were lost, torn, skipped, repeated, wrong or reordered.
-        kUndecided,      // The run does not show whether a promised property held.
-        kImpact,         // Another impact: something is stuck, refused or unstable.
-        kExpected,       // A property is violated as expected, which affected no record.
-        kNothing,        // All held, and nobody was affected.
+        kUndecided,      // The run does not show whether a promised guarantee held.
+        kImpact,         // The run had another impact: something is stuck, rejected or unstable.
+        kExpected,       // A guarantee is violated as expected, and no record was affected.
+        kNothing,        // All guarantees held, and no client was affected.
     };
     Kind kind = Kind::kNothing;
-    const PropertyVerdict* property = nullptr;  // With the explanation; null if none has one.
-    const ImpactTotal* impact = nullptr;        // Null if it is in no summary.
-    const Expectation* expectation = nullptr;   // About the property; null if there is none.
-    const LimitVerdict* limit = nullptr;        // Only with kOverLimit.
+    const PropertyVerdict* property = nullptr;  // The guarantee that explains the result, or null.
+    const ImpactTotal* impact = nullptr;        // The impact that belongs to the result, or null.
+    const Expectation* expectation = nullptr;   // The expectation about `property`, or null.
+    const LimitVerdict* limit = nullptr;        // Set only for kOverLimit.
 };
 
-/// Requires: the verdict outlives what is returned.
+/// Returns the result that a report shows first.
+/// Requires: The verdict must outlive the returned value.
 Lead lead_of(const Verdict& verdict);
 
-/// Returns the expectation about a property. Null if there is none.
+/// Returns the expectation about a guarantee, or null if the scenario has no such expectation.
 const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict& property);
 
-/// Corrects the verdict of a run that was stopped early. Such a run cannot show that all promises
-/// hold, that an expected violation does not happen, or that a limit is met. The violations that it
-/// has seen still count.
+/// Corrects the verdict of a run that was stopped early. Such a run cannot show that all guarantees
+/// hold, that an expected violation does not happen, or that a limit is met. The violations that
+/// were already found still count.
 void mark_incomplete(Verdict& verdict);
 
-/// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or something is
-/// stuck: what `assize run --strict` does not accept.
+/// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or if something
+/// is stuck. These are the impacts that make `assize run --strict` fail.
 bool has_impact_beyond_refusals(const RunImpact& run_impact);
 
 }  // namespace assize::checkers

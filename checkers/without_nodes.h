@@ -1,6 +1,7 @@
 #pragma once
 
-// The rules for a run with real nodes, whose inner facts do not exist: see RunConfig::sees_nodes.
+// The rules for a run with real nodes, in which events inside the nodes cannot be observed. See
+// RunConfig::sees_nodes.
 // Source: docs/kafka/invariants.md#without-the-facts-of-nodes.
 
 #include <vector>
@@ -12,40 +13,47 @@
 
 namespace assize::checkers {
 
-/// Returns true for an event that a real node would not show. Its messages, its process, and the
-/// answers of the admin API about partitions, topics and the controller can be seen from outside.
+/// Returns true if the event could not be observed on a real node. An outside observer sees only
+/// the node's messages, the state of its process, and the admin API's responses about partitions,
+/// topics and the controller.
 bool is_inside_node(const sim::Event& event, const RunState& run);
 
-/// Decides which findings and expectations count. Requires: the arguments outlive this object.
+/// Decides which violations and expectations count when only clients can be observed.
+/// Requires: The arguments must outlive this object.
 class WithoutNodes {
 public:
     WithoutNodes(const RunState& run, const Contract& contract, const Attribution& attribution)
         : run_(run), contract_(contract), attribution_(attribution) {}
 
-    /// Removes the violations for which clients are no evidence: all of a property that needs
-    /// nodes, and those about the records of a topic that was deleted.
+    /// Removes the violations that the clients' events cannot prove. These are all violations of a
+    /// guarantee that needs events from inside the nodes, and the violations about records of a
+    /// deleted topic.
     void discard_unfounded(Findings& findings) const;
 
-    /// Returns the expectations that clients can decide. An expected caveat that was not recognised
-    /// is replaced by the violations without a known cause that it can explain, if there are any.
-    /// Requires: the causes were observed.
+    /// Returns the expectations that can be decided from the clients' events. The scenario may
+    /// expect a caveat that could not be recognised. If that caveat can explain violations that
+    /// have no known cause, the result expects those violations instead of the caveat.
+    /// Requires: Attribution::observe() must have been called.
     std::vector<Expectation> decidable(const std::vector<Expectation>& expectations,
                                        const std::vector<Findings>& all);
 
-    /// Moves the properties that need nodes to Verdict::not_checked, and adds the open questions.
-    /// A run is undecided if it has no other evidence for an expected violation, or if a topic was
-    /// created again. Requires: decidable() was called.
+    /// Moves the guarantees that need events from inside the nodes to Verdict::not_checked, and
+    /// lists the open questions in Verdict::missing_checks. The run becomes undecided if only the
+    /// nodes could show the expected violations, or if a topic was deleted and created again.
+    /// Requires: decidable() must have been called.
     void complete(Verdict& verdict);
 
 private:
-    /// Returns the kinds of the violations that break a promise, and have no known cause.
+    /// Returns the anomalies of the violations that break a promised guarantee and have no known
+    /// cause.
     Anomalies unexplained_in(const Findings& findings) const;
 
     const RunState& run_;
     const Contract& contract_;
     const Attribution& attribution_;
     std::vector<MissingCheck> open_;
-    bool expects_unseen_ = false;  // All expected violations are of properties that need nodes.
+    /// True if only events from inside the nodes could show the expected violations.
+    bool expects_unseen_ = false;
 };
 
 }  // namespace assize::checkers

@@ -7,12 +7,14 @@ namespace assize::checkers {
 
 /// A change of the configuration that would have prevented an impact.
 struct Advice {
-    std::string property;  // What it would have kept: "durability.acked-survives". May be empty.
-    std::string where;     // Whose key it is: "producer-1", "topic orders" or "brokers".
-    std::string key;       // Kafka's: "acks".
-    std::string present;   // Its value in the run: "1".
-    std::string proposed;  // "all"
-    std::string cost;      // What the change costs, in a sentence.
+    /// The guarantee that the change would have preserved, such as "durability.acked-survives". May
+    /// be empty.
+    std::string property;
+    std::string where;    // Where to change the setting: "producer-1", "topic orders" or "brokers".
+    std::string key;      // Kafka's name for the setting, such as "acks".
+    std::string present;  // The value that the run used, such as "1".
+    std::string proposed;  // The recommended value, such as "all".
+    std::string cost;      // A sentence that describes the cost of the change.
 };
 
 }  // namespace assize::checkers

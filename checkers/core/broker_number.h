@@ -6,8 +6,8 @@
 
 namespace assize::checkers {
 
-/// Returns the broker of a fact as a number. Facts about replicas have a BrokerId, facts about the
-/// controller's decisions a number.
+/// Returns the broker id in an event as a number. There are two overloads because events about
+/// replicas use a BrokerId, and events about the controller's decisions use a plain number.
 inline std::int32_t number_of(std::int32_t broker) {
     return broker;
 }

@@ -11,44 +11,49 @@
 
 namespace assize::checkers {
 
-/// The party that a known cause of violations is due to.
+/// The category of a caveat. A caveat is a known cause of violations.
 enum class CaveatKind : std::uint8_t {
-    kLimit,              // Documented, deliberate, or due to an unsafe or unrealistic setting.
+    /// The behaviour is documented or deliberate, or results from an unsafe or unrealistic setting.
+    kLimit,
     kOutsideFaultModel,  // Kafka does not claim to tolerate the fault.
-    kKafkaBug,           // It meets the rule for the word "bug" in CONTRIBUTING.md.
+    kKafkaBug,           // The behaviour meets the definition of a Kafka bug in CONTRIBUTING.md.
     kModelGap,           // The model differs from Kafka.
 };
 /// Returns "limit", "outside-fault-model", "kafka-bug" or "model-gap".
 std::string_view to_string(CaveatKind kind);
 
-/// The ground for believing that Kafka does what the model does.
+/// The evidence that real Kafka behaves as the model does.
 enum class Evidence : std::uint8_t { kModelOnly, kSource, kDocumented, kReproduced };
 /// Returns "model-only", "source", "documented" or "reproduced".
 std::string_view to_string(Evidence evidence);
 
-/// The place of the cause of a bug of Kafka. A real run has real nodes, but our models of the Java
-/// clients, so it is evidence only for the part of the nodes.
+/// The component that causes a Kafka bug. A run against real Kafka uses real nodes, but our models
+/// of the Java clients. Such a run therefore confirms only the behaviour of the nodes.
 enum class CausePlace : std::uint8_t {
-    kNodes,   // They break the guarantee with any client that follows the protocol.
-    kClient,  // The nodes answer as they should.
-    kBoth,    // The nodes have a defect, and its effect depends on a choice of the client.
+    kNodes,   // The nodes violate the guarantee with any client that follows the protocol.
+    kClient,  // The defect is in the client, and the nodes respond correctly.
+    kBoth,    // The nodes have a defect, and its effect depends on how the client behaves.
 };
 /// Returns "nodes", "client" or "both".
 ENUM_NAMES(CausePlace);
 
-/// A known cause of violations, as users see it. Ids are a contract (docs/caveats.md).
+/// The description of a known cause of violations, as users see it. Users rely on the ids, so the
+/// ids must not change (docs/caveats.md).
 struct CaveatInfo {
     std::string_view id;  // "producer-snapshot-keeps-one-batch"
     CaveatKind kind;
     Evidence evidence;
-    std::string_view summary;    // Cause and effect, in a sentence without a full stop.
-    std::string_view reference;  // Kafka's source, documentation, KIP or ticket.
-    std::string_view versions;   // Those that the evidence is about.
+    /// One sentence, without a full stop, that gives the cause and its effect.
+    std::string_view summary;
+    /// A reference to Kafka's source code, documentation, KIP or ticket.
+    std::string_view reference;
+    std::string_view versions;  // The Kafka versions that the evidence applies to.
     std::string_view workaround;
-    std::string_view scenario;  // The name of an example in the library.
+    std::string_view scenario;  // The name of a scenario in the library that shows the caveat.
 
-    std::optional<CausePlace> cause_in = {};  // Set for each kKafkaBug, and for some limits.
-    std::string_view client_does = {};        // Continues "the Java client". Empty with kNodes.
+    std::optional<CausePlace> cause_in = {};  // Set for every kKafkaBug, and for some limits.
+    /// The rest of a sentence that starts with "the Java client". Empty if `cause_in` is kNodes.
+    std::string_view client_does = {};
 
     /// Returns true if a violation with this cause leaves its guarantee undecided.
     bool is_open() const {
@@ -58,18 +63,20 @@ struct CaveatInfo {
 
 /// The user's choice of how violations with a known cause count.
 enum class CaveatChoice : std::uint8_t {
-    kNone,     // A bug of Kafka fails the run, an open caveat leaves it undecided, others pass.
+    /// The default. A Kafka bug fails the run. A caveat for which is_open() is true makes the run
+    /// undecided. With any other caveat, the run passes.
+    kNone,
     kAllowed,  // The run passes.
     kDenied,   // The run fails.
 };
 
-/// The choices for all caveats, by id.
+/// The ids of the caveats that the user has allowed or denied.
 struct CaveatPolicy {
     using Ids = std::set<std::string, std::less<>>;
 
     Ids allowed = {};
-    Ids denied = {};          // Takes precedence.
-    bool allows_all = false;  // As in a hunt, which looks for unknown causes.
+    Ids denied = {};          // Takes precedence over `allowed` and `allows_all`.
+    bool allows_all = false;  // A hunt sets this flag, because it looks only for unknown causes.
 
     CaveatChoice choice_for(std::string_view id) const;
     bool operator==(const CaveatPolicy&) const = default;

@@ -6,31 +6,38 @@
 
 namespace assize::checkers {
 
-/// The records that a real application had to deliver, and the result (docs/applications.md).
+/// Counts what happened to the records that a real application had to deliver. See
+/// docs/applications.md.
 /// Invariant: records = once + repeated + lost + behind + unchecked.
 struct DeliverySummary {
-    std::string from;       // A topic. Empty: the IDs that were reported as accepted.
-    std::string to;         // A topic. Empty: `group` had to process them.
+    /// The input topic. If it is empty, the inputs are the IDs that the application reported as
+    /// accepted.
+    std::string from;
+    std::string to;  // The output topic. If it is empty, `group` only had to process the records.
     std::string group;      // group.id
     std::string guarantee;  // "exactly-once", "at-least-once" or "at-most-once".
     std::int64_t records = 0;
     std::int64_t once = 0;
     std::int64_t repeated = 0;
-    std::int64_t lost = 0;       // Skipped, for a group.
-    std::int64_t behind = 0;     // The application may still have delivered them.
-    std::int64_t unchecked = 0;  // Deleted, not readable at the end, or without identity.
+    std::int64_t lost = 0;  // For a group, these are the skipped records.
+    /// Records that the application might have delivered if it had run longer.
+    std::int64_t behind = 0;
+    /// Records that were deleted, could not be read at the end, or could not be identified.
+    std::int64_t unchecked = 0;
 
-    std::int64_t extra_copies = 0;      // Of the repeated ones.
-    std::int64_t lost_by_cluster = 0;   // Of the lost ones: a broker had acknowledged the output.
-    std::int64_t without_identity = 0;  // Inputs and outputs.
-    std::int64_t without_input = 0;     // Outputs.
-    std::vector<std::string> causes = {};  // Sentences with the likely causes and their remedies.
+    std::int64_t extra_copies = 0;      // The number of extra copies of the repeated records.
+    std::int64_t lost_by_cluster = 0;   // The lost records whose output a broker had acknowledged.
+    std::int64_t without_identity = 0;  // Inputs and outputs that could not be identified.
+    std::int64_t without_input = 0;     // Outputs that match no input.
+    /// Sentences that describe the likely causes and how to fix them.
+    std::vector<std::string> causes = {};
 };
 
-/// A check that a session did not ask for, or that a run has no facts for.
+/// A check that was not performed, because the session did not ask for it or because the run is
+/// missing the necessary events.
 struct MissingCheck {
     std::string sentence;                 // "whether each record of orders reached invoices ..."
-    std::vector<std::string> lines = {};  // Of TOML, for the scenario.
+    std::vector<std::string> lines = {};  // The TOML lines that add the check to the scenario.
 };
 
 }  // namespace assize::checkers

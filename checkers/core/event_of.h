@@ -10,10 +10,12 @@
 
 namespace assize::checkers {
 
-/// An event for a checker that handles only `Facts`. The Router reads from the parameter of
-/// `on_event` which facts a checker gets, so one that asks for any other fact does not compile.
+/// An event, as seen by a checker that handles only the event types in `Facts`. The Router uses the
+/// parameter type of the checker's `on_event` to decide which events the checker receives. A
+/// checker that asks for any other event type does not compile.
 ///
-/// The fact may still be of another kind, if a checker hands its events on to a part of it.
+/// The event can still have a type that is not listed, if a checker forwards all its events to one
+/// of its components.
 template <class... Facts>
 class EventOf {
 public:
@@ -30,13 +32,14 @@ public:
           emitter(event.emitter),
           about(event.about),
           event_(event) {}
-    /// Hands an event on. Requires: the other lists all facts that this does.
+    /// Converts an event so that it can be forwarded to a component.
+    /// Requires: `Others` must include every type in `Facts`.
     template <class... Others>
     requires(EventOf<Others...>::template kLists<Facts>&&...)
         EventOf(const EventOf<Others...>& other)
         : EventOf(other.any()) {}
 
-    /// Returns the fact if it is an `F`, otherwise null.
+    /// Returns the content of the event if it has the type `F`, and null otherwise.
     template <class F>
     const F* as() const {
         static_assert(kLists<F>, "list the fact in the EventOf that on_event takes");
@@ -47,7 +50,8 @@ public:
     operator const sim::Event&() const { return event_; }
 
     const sim::EventId id;
-    const std::int64_t count;  // 1, unless the checker takes runs: see Router::add().
+    /// Always 1, unless the checker accepts a series of events in one call (see Router::add()).
+    const std::int64_t count;
     const sim::Instant at;
     const std::optional<sim::Emitter> emitter;
     const sim::About& about;
@@ -68,7 +72,8 @@ EventOf<Facts...> event_of(std::type_identity<std::tuple<Facts...>>);
 
 }  // namespace event_of_detail
 
-/// The EventOf that lists all facts of others, and of tuples of facts: for a checker with parts.
+/// An EventOf that lists all event types in `Lists`. Each list is an EventOf or a tuple of event
+/// types. A checker that has several components uses this alias to combine their lists.
 template <class... Lists>
 using EventOfAll = decltype(event_of_detail::event_of(
     std::type_identity<decltype(std::tuple_cat(

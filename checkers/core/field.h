@@ -6,7 +6,7 @@
 
 namespace assize::checkers {
 
-/// Returns the words of a field that lists names: "orders-0 orders-1".
+/// Splits an event field that contains names separated by spaces, such as "orders-0 orders-1".
 std::set<std::string, std::less<>> names_in(std::string_view text);
 
 }  // namespace assize::checkers

@@ -10,8 +10,9 @@
 
 namespace assize::checkers {
 
-/// The topic of a kind of coordinators: which of its partitions has the state of a group, or of a
-/// transactional id. Source: docs/kafka/rules.md#coordinators.
+/// Finds the partition of __consumer_offsets that stores the state of a group, or the partition of
+/// __transaction_state that stores the state of a transactional id.
+/// Source: docs/kafka/rules.md#coordinators.
 class OffsetsTopic {
 public:
     using Events = EventOf<model::PartitionChanged>;
@@ -20,8 +21,8 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns such as "__consumer_offsets-12", or an empty text if the topic has no partitions
-    /// yet.
+    /// Returns a partition name such as "__consumer_offsets-12". Returns an empty string if the
+    /// topic has no partitions yet.
     std::string partition_of(std::string_view group) const;
 
 private:
@@ -29,7 +30,8 @@ private:
     std::int32_t partitions_ = 0;
 };
 
-/// Returns the hash of a text as Java has it: over its UTF-16 units. Requires: valid UTF-8.
+/// Returns the same hash as Java's String.hashCode(), which uses UTF-16 code units.
+/// Requires: `text` must be valid UTF-8.
 std::int32_t hash_of_text(std::string_view text);
 
 }  // namespace assize::checkers

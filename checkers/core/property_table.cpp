@@ -92,7 +92,7 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
     {Property::kTransactionProtocol, "transaction.protocol", PropertyCategory::kTransaction,
      "coordinators and partitions begin, decide and end transactions by the rules"},
 });
-// An enumerator is the index of its row.
+// The value of each enumerator must be the index of its row.
 static_assert(std::ranges::is_sorted(kPropertyTable, {}, &PropertyRow::property));
 static_assert(kPropertyTable.back().property == static_cast<Property>(kPropertyTable.size() - 1));
 

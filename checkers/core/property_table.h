@@ -6,7 +6,7 @@
 
 namespace assize::checkers {
 
-/// The properties that a run is checked for, in the order of their names.
+/// The guarantees that the checkers verify, sorted by name.
 // clang-format off
 enum class Property : std::uint8_t {
     kAppAtLeastOnce, kAppAtMostOnce, kAppProgress,
@@ -27,31 +27,32 @@ enum class Property : std::uint8_t {
     kTransactionProtocol,
 };
 
-/// The area of a property: the part of its name before the dot.
+/// The category of a guarantee, which is the part of its name before the dot.
 enum class PropertyCategory : std::uint8_t {
-    kApp,  // Only sessions with real clients have these.
+    kApp,  // These guarantees are checked only in sessions with real clients.
     kAtomicity, kControl, kDelivery, kDurability, kGroup, kIsolation,
     kLiveness, kLog, kOrder, kProducer, kQuota, kReplication, kSecurity, kTransaction,
 };
 // clang-format on
 
-/// A row of the table of properties.
+/// A row in the table of guarantees.
 struct PropertyRow {
     Property property;
     std::string_view name;
     PropertyCategory category;
-    std::string_view meaning;  // One guarantee, for users.
+    std::string_view meaning;  // A sentence that explains the guarantee to users.
 };
 
-/// Returns the table, sorted by name.
+/// Returns the table of guarantees, sorted by name.
 std::span<const PropertyRow> all_properties();
 
-/// Returns the name, such as "durability.acked-survives". Names are a contract (docs/reports.md).
+/// Returns the name, such as "durability.acked-survives". Users rely on these names, so the names
+/// must not change (docs/reports.md).
 std::string_view to_string(Property property);
 PropertyCategory category_of(Property property);
-/// Returns true if only the inner facts of nodes can decide a property.
+/// Returns true if the guarantee can be checked only with events from inside the nodes.
 bool needs_nodes(Property property);
-/// Returns null if no property has that name.
+/// Returns null if no guarantee has this name.
 const PropertyRow* find_property(std::string_view name);
 
 }  // namespace assize::checkers

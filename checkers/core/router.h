@@ -9,15 +9,19 @@
 
 namespace assize::checkers {
 
-/// Gives each event to the checkers that handle its kind of fact, in the order in which they were
-/// added.
+/// Passes each event to the checkers that handle its type. The checkers are called in the order in
+/// which they were added.
 class Router {
 public:
-    /// Adds a checker: a `void on_event(const EventOf<...>&)` gets the facts that the EventOf
-    /// lists, a `void on_event(const sim::Event&)` gets all. Requires: the checker outlives this.
-    /// No event has been given yet.
-    /// It gets a run in one call if it has a `bool takes_run(const sim::Event&)` that returns true,
-    /// and otherwise each of its events. Checkers before it have then seen the whole run.
+    /// Adds a checker. A checker with `void on_event(const EventOf<...>&)` receives the event types
+    /// that the EventOf lists. A checker with `void on_event(const sim::Event&)` receives all
+    /// events.
+    ///
+    /// The trace can combine a series of similar events into one sim::EventRun. A checker receives
+    /// the series in one call if its `bool takes_run(const sim::Event&)` returns true. Otherwise
+    /// the checker receives the events one by one. In both cases, the checkers that were added
+    /// earlier have already seen the whole series.
+    /// Requires: The checker must outlive this object. No event must have been routed yet.
     template <class Checker>
     void add(Checker& checker) {
         add<&Checker::on_event>(checker);
@@ -27,7 +31,8 @@ public:
             };
         }
     }
-    /// Adds another member function of an object, on the same terms. It takes no runs.
+    /// Like the other add(), but calls the member function `kHandler` instead of on_event(). The
+    /// handler always receives events one by one.
     template <auto kHandler, class Object>
     void add(Object& object) {
         const auto give = [](void* to, const sim::Event& event) {
@@ -40,7 +45,7 @@ public:
         if (event.run) return on_run(event);
         for (const Route& route : routes_for(event.kind)) route.give(route.to, event);
     }
-    /// Returns true if any checker gets facts of this kind.
+    /// Returns true if any checker receives events of this type.
     bool has_routes(const sim::FactKind& kind) { return !routes_for(kind).empty(); }
 
 private:
@@ -75,8 +80,10 @@ private:
     void on_run(const sim::Event& run);
 
     std::vector<Route> routes_;
-    /// Filled when the first event of a kind comes; by the hash of its name. Lists, since a checker
-    /// may end a run, and so cause events, while its routes are in use.
+    /// A cache of the routes for each event type, indexed by the hash of the type's name. An entry
+    /// is added at the first event of its type. The buckets are linked lists so that entries never
+    /// move. This matters because a checker may end the run, and so cause new events, while an
+    /// entry is in use.
     std::array<std::forward_list<RoutesOfKind>, 256> by_kind_;
 };
 

@@ -4,7 +4,7 @@
 
 namespace assize::checkers {
 
-/// The latest event of a run, for checkers that do not get all events.
+/// Tracks the time and id of the latest event, for checkers that do not receive all events.
 class RunClock {
 public:
     void on_event(const sim::Event& event) {

@@ -12,12 +12,13 @@
 
 namespace assize::checkers {
 
-// The configuration of a run, as far as it determines which guarantees hold. All values are
-// effective ones, with defaults applied.
+// The parts of a run's configuration that determine which guarantees Kafka gives. All values are
+// the effective values, with defaults applied.
 
-/// The process of the final check.
+/// The name of the process that reads all partitions at the end of a run.
 inline constexpr std::string_view kFinalReader = "reader-1";
-/// The process of the final check with isolation.level=read_committed, if there are transactions.
+/// The name of the process that repeats the final read with isolation.level=read_committed, if the
+/// run has transactions.
 inline constexpr std::string_view kCommittedReader = "reader-2";
 
 struct TopicSetup {
@@ -26,10 +27,11 @@ struct TopicSetup {
     std::int32_t replication_factor = 3;
     std::int32_t min_insync_replicas = 1;
     bool unclean_leader_election = false;
-    std::optional<std::int64_t> flush_messages = std::nullopt;   // Unset: the OS decides.
-    std::optional<std::int64_t> retention_ms = std::nullopt;     // Unset: unlimited.
-    std::optional<std::int64_t> retention_bytes = std::nullopt;  // Unset: unlimited.
-    bool deletes = true;                                         // cleanup.policy
+    /// If unset, the operating system decides when to flush.
+    std::optional<std::int64_t> flush_messages = std::nullopt;
+    std::optional<std::int64_t> retention_ms = std::nullopt;     // Unlimited if unset.
+    std::optional<std::int64_t> retention_bytes = std::nullopt;  // Unlimited if unset.
+    bool deletes = true;  // True if cleanup.policy contains "delete".
     bool compacts = false;
     std::int32_t max_message_bytes = 1'048'588;                       // max.message.bytes
     sim::Duration delete_retention = sim::Duration::seconds(86'400);  // delete.retention.ms
@@ -38,50 +40,58 @@ struct TopicSetup {
 };
 
 struct ProducerSetup {
-    std::string name;        // Name of its process: "producer-1".
+    std::string name;        // The name of the process, such as "producer-1".
     std::int32_t acks = -1;  // 0, 1, or -1 for all.
     std::int64_t retries = 2147483647;
     std::int32_t max_in_flight = 5;
     bool enable_idempotence = false;
     sim::Duration max_block = sim::Duration::seconds(60);
     sim::Duration delivery_timeout = sim::Duration::seconds(120);
-    std::string transactional_id = {};  // Empty: no transactions.
+    std::string transactional_id = {};  // Empty if the producer does not use transactions.
     sim::Duration transaction_timeout = sim::Duration::seconds(60);
     sim::Duration request_timeout = sim::Duration::seconds(30);
     sim::Duration linger = sim::Duration::milliseconds(5);
     std::int32_t max_request_size = 1'048'576;
-    std::int32_t largest_value = 0;  // Of the application's records, in bytes.
-    /// True for a real client. Its requests show only acks, idempotence and the transactional id.
+    /// The size in bytes of the largest record value that the application sends.
+    std::int32_t largest_value = 0;
+    /// True for a real client. Only acks, idempotence and the transactional id are known for a real
+    /// client, because its requests do not show the other settings.
     bool is_real = false;
 
     bool operator==(const ProducerSetup&) const = default;
 };
 
-/// The time at which the application of a group commits the offset of a record.
+/// When a consumer's application commits the offset of a record.
 enum class CommitTime : std::uint8_t {
     kNever,
-    kBeforeProcessing,  // Processes the record after the commit.
+    kBeforeProcessing,  // The application commits first, and then processes the record.
     kAfterProcessing,
-    kAutomatic,  // enable.auto.commit: the consumer commits what poll() returned before.
+    /// With enable.auto.commit, the consumer commits the offsets of the records that earlier calls
+    /// to poll() returned.
+    kAutomatic,
 };
 
-/// The membership of a consumer in its group.
+/// The settings of a consumer that is a member of a group.
 struct MembershipSetup {
     std::string group;  // group.id
     CommitTime commits = CommitTime::kAfterProcessing;
-    /// True if the application processes all records of a poll() before the next poll(). Otherwise
-    /// it polls while records are processed.
+    /// True if the application processes all records from one poll() before it calls poll() again.
+    /// False if the application keeps polling while it processes records.
     bool processes_before_poll = true;
     sim::Duration session_timeout = sim::Duration::seconds(45);
     sim::Duration max_poll_interval = sim::Duration::seconds(300);
-    sim::Duration processing = sim::Duration::zero();  // Of one record, without faults.
-    /// The time that the application needs for max.poll.records records, without faults.
+    /// The time to process one record, without faults.
+    sim::Duration processing = sim::Duration::zero();
+    /// The time to process max.poll.records records, without faults.
     sim::Duration longest_processing = sim::Duration::zero();
     sim::Duration metadata_max_age = sim::Duration::seconds(300);  // metadata.max.age.ms
-    bool is_session_timeout_valid = true;  // Within the limits of the brokers.
-    bool is_cooperative = false;           // All of its assignors are (KIP-429).
-    /// False if the application commits offsets without their leader epoch (KIP-320). A worker of
-    /// a pipeline then also keeps no leader epochs of its outputs for the next owner's restore.
+    /// True if the session timeout is within the range that the brokers allow.
+    bool is_session_timeout_valid = true;
+    /// True if all assignors of the consumer are cooperative (KIP-429).
+    bool is_cooperative = false;
+    /// False if the application commits offsets without their leader epoch (KIP-320). In that case,
+    /// a pipeline worker also does not save the leader epochs of its outputs, which the next owner
+    /// would use to restore its state.
     bool commits_leader_epoch = true;
     bool offsets_in_zookeeper = false;  // offsets.storage
 
@@ -89,31 +99,35 @@ struct MembershipSetup {
 };
 
 struct ConsumerSetup {
-    std::string name;  // Name of its process: "consumer-1".
+    std::string name;  // The name of the process, such as "consumer-1".
     std::vector<std::string> topics = {};
-    bool from_earliest = true;                                 // auto.offset.reset; false: latest.
-    std::optional<MembershipSetup> membership = std::nullopt;  // Unset: it uses assign().
-    bool reads_committed = false;                              // isolation.level
-    bool rebootstraps = true;                                  // metadata.recovery.strategy
-    std::string rack = {};                                     // client.rack
+    bool from_earliest = true;  // True for auto.offset.reset=earliest, and false for latest.
+    /// Unset if the consumer uses assign().
+    std::optional<MembershipSetup> membership = std::nullopt;
+    bool reads_committed = false;  // isolation.level
+    bool rebootstraps = true;      // metadata.recovery.strategy
+    std::string rack = {};         // client.rack
     /// metadata.recovery.rebootstrap.trigger.ms
     sim::Duration rebootstrap_trigger = sim::Duration::seconds(300);
-    bool resets_by_duration = false;  // auto.offset.reset; `from_earliest` is false then.
-    bool is_real = false;             // Its requests show only its isolation level.
+    /// True if auto.offset.reset is a duration. `from_earliest` is then false.
+    bool resets_by_duration = false;
+    bool is_real = false;  // True for a real client, for which only the isolation level is known.
 
     bool operator==(const ConsumerSetup&) const = default;
 };
 
-/// An application that consumes records, and writes an output for each. Each of its processes has a
-/// ConsumerSetup and a ProducerSetup of the same name.
+/// An application that consumes records and writes one output record for each input record. Each of
+/// its processes has a ConsumerSetup and a ProducerSetup with the same name.
 struct PipelineSetup {
-    std::string group;                 // group.id of its consumers
-    std::vector<std::string> workers;  // Names of its processes.
-    std::vector<std::string> inputs;   // Topics.
-    std::string output;                // Topic.
-    /// False if the consumer commits the offsets, not the transaction with the output.
+    std::string group;                 // The group.id of the pipeline's consumers.
+    std::vector<std::string> workers;  // The names of the pipeline's processes.
+    std::vector<std::string> inputs;   // The input topics.
+    std::string output;                // The output topic.
+    /// True if the offsets are committed in the same transaction as the output. False if the
+    /// consumer commits them separately.
     bool offsets_in_transaction = true;
-    /// False if offsets in a transaction are sent without the member of the group (KIP-447).
+    /// True if the offsets in a transaction are sent with the identity of the group member
+    /// (KIP-447).
     bool names_member = true;
 
     bool operator==(const PipelineSetup&) const = default;
@@ -123,9 +137,11 @@ struct PipelineSetup {
 struct NodeTimeouts {
     sim::Duration replica_lag_time_max;
     sim::Duration broker_session_timeout;
-    sim::Duration consumer_session_timeout;    // group.consumer.session.timeout.ms
-    sim::Duration transaction_check_interval;  // Between searches for transactions to abort.
-    std::int64_t slowest_drift_ppb = 0;        // Of its two clocks; at most 0.
+    sim::Duration consumer_session_timeout;  // group.consumer.session.timeout.ms
+    /// The interval between checks for transactions that have timed out.
+    sim::Duration transaction_check_interval;
+    /// The drift of the slower of the node's two clocks, in parts per billion. Never positive.
+    std::int64_t slowest_drift_ppb = 0;
 
     bool operator==(const NodeTimeouts&) const = default;
 };
@@ -133,16 +149,19 @@ struct NodeTimeouts {
 /// A node of the cluster.
 struct NodeSetup {
     std::int32_t id;
-    std::string name;  // Name of its process: "broker-1", "controller-101".
+    std::string name;  // The name of the process, such as "broker-1" or "controller-101".
     bool is_broker = true;
-    bool is_voter = false;  // Of the metadata quorum.
-    /// The error of its wall clock at the start of the run, and its drift in parts per billion.
+    bool is_voter = false;  // True if the node votes in the metadata quorum.
+    /// How far the node's wall clock is ahead at the start of the run, and the clock's drift in
+    /// parts per billion.
     sim::Duration clock_ahead = sim::Duration::zero();
     std::int64_t clock_drift_ppb = 0;
     std::string rack = {};  // broker.rack
-    /// The topics with the defaults of this node. Empty if it has no settings of its own.
+    /// The settings of each topic with this node's defaults applied. Empty if the node has no
+    /// settings of its own.
     std::vector<TopicSetup> topics = {};
-    /// Unset if the speed of its disk or processor is configured: it may then be late by any time.
+    /// Unset if the scenario configures the speed of the node's disk or processor, because the node
+    /// may then act arbitrarily late.
     std::optional<NodeTimeouts> timeouts = std::nullopt;
 
     bool operator==(const NodeSetup&) const = default;
@@ -151,9 +170,9 @@ struct NodeSetup {
 /// A server of the ZooKeeper ensemble.
 struct ZooKeeperSetup {
     std::int32_t id;
-    std::string name;  // Name of its process: "zookeeper-1".
-    /// False if the speed of its clock, disk or processor is configured: it may then expire
-    /// sessions early or late.
+    std::string name;  // The name of the process, such as "zookeeper-1".
+    /// False if the scenario configures the speed of the server's clock, disk or processor. The
+    /// server may then expire sessions early or late.
     bool keeps_time = true;
 
     bool operator==(const ZooKeeperSetup&) const = default;
@@ -173,13 +192,13 @@ struct ClusterSetup {
     sim::Duration offsets_retention = sim::Duration::seconds(604'800);
     sim::Duration zookeeper_tick = sim::Duration::seconds(2);  // tickTime
 
-    /// Returns true if the session of a broker expires between two of its heartbeats.
+    /// Returns true if a broker's session expires before the broker sends its next heartbeat.
     bool has_too_rare_heartbeats() const { return heartbeat_interval >= session_timeout; }
 
     bool operator==(const ClusterSetup&) const = default;
 };
 
-/// The kinds of things that have keys of Kafka.
+/// The kinds of components that a Kafka setting can belong to.
 enum class KeyOwner : std::uint8_t { kBrokers, kTopic, kProducer, kConsumer };
 
 struct RunConfig {
@@ -192,16 +211,20 @@ struct RunConfig {
     bool elr = true;                       // eligible.leader.replicas.version >= 1 (KIP-966)
     std::int32_t transaction_version = 2;  // transaction.version
     bool verifies_transactions = true;     // transaction.partition.verification.enable
-    std::string reader = std::string(kFinalReader);    // The consumer of the final check.
-    sim::Duration date_shift = sim::Duration::zero();  // From 1 January 2026 to the start.
-    bool has_real_clients = false;                     // They emit no facts about their groups.
-    /// False if only the facts count that real nodes show: see without_nodes.h.
+    std::string reader = std::string(kFinalReader);  // The consumer that performs the final read.
+    /// The time from 1 January 2026 to the start of the run.
+    sim::Duration date_shift = sim::Duration::zero();
+    bool has_real_clients = false;  // Real clients emit no events about their groups.
+    /// False if the checkers may use only the events that can be observed on real nodes. See
+    /// without_nodes.h.
     bool sees_nodes = true;
-    /// Empty with KRaft. Otherwise the brokers are those of Kafka 3.9, and none is a voter.
+    /// The ZooKeeper servers. Empty in KRaft mode. In ZooKeeper mode, the brokers behave as in
+    /// Kafka 3.9, and no node is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};
     std::vector<ServiceLimit> limits = {};
-    /// Returns the value of any key as in a file of properties, or an empty text if it has none.
-    /// `name` is that of the topic or client. For explanations only: no verdict depends on it.
+    /// Returns the value of any setting as it would appear in a properties file, or an empty string
+    /// if the setting has no value. `name` is the name of the topic or client. Only explanations
+    /// use this function, and no verdict depends on it.
     std::function<std::string(KeyOwner owner, std::string_view name, std::string_view key)>
         value_of = [](KeyOwner, std::string_view, std::string_view) { return std::string(); };
 
@@ -212,15 +235,16 @@ struct RunConfig {
     const TopicSetup* topic_at(std::int32_t node, std::string_view name) const;
     const ProducerSetup* producer(std::string_view name) const;
     const ConsumerSetup* consumer(std::string_view name) const;
-    /// Returns null if no pipeline has this group.
+    /// Returns null if no pipeline uses this group.
     const PipelineSetup* pipeline(std::string_view group) const;
 
-    /// Returns true for a broker, a controller or a server of ZooKeeper.
+    /// Returns true if the process is a broker, a controller or a ZooKeeper server.
     bool is_node(std::string_view process) const;
 
-    /// Returns "orders-0", "orders-1" and so on; nothing for an unknown topic.
+    /// Returns the partition names of a topic: "orders-0", "orders-1" and so on. The result is
+    /// empty for an unknown topic.
     std::vector<std::string> partitions_of(std::string_view name) const;
-    /// Returns the name of its process, or "broker-7" for an unknown node.
+    /// Returns the process name of a node. For an unknown node, returns a name such as "broker-7".
     std::string node_name(std::int32_t id) const;
 };
 

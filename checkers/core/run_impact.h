@@ -12,61 +12,69 @@
 
 namespace assize::checkers {
 
-/// The kinds of impact that a run can have on its users, the worst first.
+/// The kinds of impact that a run can have on users. The worst kind comes first.
 enum class Impact : std::uint8_t {
-    kLost,       // Acknowledged to a producer, and in no log.
-    kTorn,       // A transaction that took effect in part, or aborted records read as committed.
-    kSkipped,    // Records that a consumer passed, or that retention deleted before it read them.
-    kRepeated,   // Records that took effect more than once.
-    kWrong,      // Results of a pipeline that do not follow from its inputs.
-    kReordered,  // Records that were read in another order than they were sent or written.
-    kStuck,      // Sends, consumers or partitions that made no progress to the end of the run.
-    kRefused,    // Sends or producers that failed although nothing was wrong with the cluster.
-    kUnstable,   // Elections of leaders although nothing was wrong with the cluster.
-    kStale,      // Requests or logins that a node accepted after their right was revoked.
+    kLost,     // Records were acknowledged to a producer, but are not in any log.
+    kTorn,     // A transaction took effect only in part, or aborted records were read as committed.
+    kSkipped,  // A consumer skipped records, or retention deleted them before they were read.
+    kRepeated,   // Records took effect more than once.
+    kWrong,      // The results of a pipeline do not match its inputs.
+    kReordered,  // Records were not read in the order in which they were sent or written.
+    kStuck,      // Sends, consumers or partitions made no progress until the end of the run.
+    kRefused,    // Sends or producers failed although the cluster was healthy.
+    kUnstable,   // Leaders changed although the cluster was healthy.
+    kStale,      // A node accepted requests or logins after the permission was revoked.
 };
 ENUM_NAMES(Impact);
 
-/// The records that one kind of impact affected. There may be several of one kind: records that are
-/// in the log twice, and records that a group processed twice.
+/// The number of records that one kind of impact affected. A run can have several totals of the
+/// same kind. For example, one total counts the records that are in the log twice, and another
+/// counts the records that a group processed twice.
 struct ImpactTotal {
     Impact impact;
-    std::int64_t records;       // At least 1.
-    std::int64_t of;            // All that it could have befallen: 60 068 acknowledged records.
-    std::string what;           // What is counted, in the plural: "acknowledged records".
-    std::string property = {};  // Whose verdict explains it; empty if none does.
-    std::string sentence = {};  // The explanation if no property has one.
+    std::int64_t records;  // At least 1.
+    /// The number of records that could have been affected, such as all acknowledged records.
+    std::int64_t of;
+    /// A plural noun for the things that are counted, such as "acknowledged records".
+    std::string what;
+    /// The guarantee whose verdict explains the impact. Empty if there is no such guarantee.
+    std::string property = {};
+    std::string sentence = {};  // The explanation of the impact, if no guarantee explains it.
     std::string group = {};     // The group or pipeline whose records are counted, or empty.
 };
 
-/// The sends that failed with one error.
+/// The sends that failed with one particular error.
 struct FailedSends {
-    std::string error;  // Kafka's name.
+    std::string error;  // Kafka's name for the error.
     std::int64_t records = 0;
-    std::int64_t in_log = 0;  // Of these: records that are in the log all the same.
+    /// The number of records that are in the log although their send failed.
+    std::int64_t in_log = 0;
 };
 
-/// The logins or requests that were refused for one reason.
+/// The logins or requests that were rejected for one particular reason.
 struct AccessRefusal {
-    std::string principal = {};  // "User:alice", or a certificate's subject; empty if unknown.
-    std::string operation = {};  // That of an ACL, "login" or "handshake".
-    std::string resource = {};   // "Topic:orders"; empty for a login or a handshake.
-    std::string reason = {};     // A sentence with all three.
-    std::string remedy = {};     // The ACL or setting that would let the client in.
+    /// A name such as "User:alice", or the subject of a certificate. Empty if unknown.
+    std::string principal = {};
+    std::string operation = {};  // An ACL operation, "login" or "handshake".
+    std::string resource = {};   // For example, "Topic:orders". Empty for a login or a handshake.
+    /// A sentence that names the principal, the operation and the resource.
+    std::string reason = {};
+    std::string remedy = {};  // The ACL or setting that would give the client access.
     std::int64_t times = 1;
     sim::EventId first{0};
 };
 
-/// A key of Kafka, with its value at the start of the run.
+/// A Kafka setting and its value at the start of the run.
 struct KeySetting {
-    std::string where;  // As in Advice.
+    std::string where;  // See Advice::where.
     std::string key;
-    std::string value;  // Empty if it has none.
+    std::string value;  // Empty if the setting has no value.
 
     bool operator==(const KeySetting&) const = default;
 };
 
-/// The causes of errors whose fix depends on the application, so that no value can be proposed.
+/// The causes of errors for which Assize cannot propose a setting, because the fix depends on the
+/// application.
 enum class ClientErrorKind : std::uint8_t {
     kOther,
     kLatePoll,         // The member had exceeded max.poll.interval.ms.
@@ -77,18 +85,20 @@ enum class ClientErrorKind : std::uint8_t {
 };
 ENUM_NAMES(ClientErrorKind);
 
-/// An error that a client returned to its application: Kafka's clients throw it, or pass it to a
-/// callback. Errors after which a client retries by itself are not among them.
+/// An error that a client returned to its application. Kafka's clients throw such an error or pass
+/// it to a callback. Errors that the client handles by retrying are not included.
 struct ClientError {
-    std::string client;      // The name of its process.
-    std::string call;        // "send", "poll", "commit", "transaction" or as in model::CallFailed.
-    std::string error;       // Kafka's name.
-    std::string topic = {};  // Empty if it is about none.
-    std::string cause = {};  // A sentence; empty if the error has no single cause.
-    std::vector<KeySetting> settings = {};  // Those that decide whether the error occurs.
+    std::string client;  // The name of the client's process.
+    /// "send", "poll", "commit", "transaction", or the name of a call in model::CallFailed.
+    std::string call;
+    std::string error;       // Kafka's name for the error.
+    std::string topic = {};  // Empty if the error is not about a topic.
+    /// A sentence that explains the error. Empty if the error has no single cause.
+    std::string cause = {};
+    std::vector<KeySetting> settings = {};  // The settings that determine whether the error occurs.
     std::int64_t times = 0;
     sim::EventId first{0};
-    /// True if the configuration causes it in a cluster without faults, too.
+    /// True if the configuration causes this error even in a cluster without faults.
     bool is_refusal = false;
     ClientErrorKind kind = ClientErrorKind::kOther;
 };
@@ -99,7 +109,7 @@ struct DeletedUnread {
     std::int64_t records = 0;
 };
 
-/// Units: virtual time, [from, to).
+/// The half-open interval [from, to) in virtual time.
 struct TimeSpan {
     sim::Instant from;
     sim::Instant to;
@@ -108,79 +118,94 @@ struct TimeSpan {
     bool operator==(const TimeSpan&) const = default;
 };
 
-/// The times at which a partition could not be used. Times that lasted to the end of the run
-/// count up to there.
+/// The periods in which a partition was unavailable. If an outage never ended, it is measured up to
+/// the end of the run.
 struct PartitionOutage {
     std::string partition;  // "orders-0"
     sim::Duration longest_without_leader = sim::Duration::zero();
-    std::optional<sim::Instant> leaderless_since = std::nullopt;  // When that began.
-    /// With fewer replicas in sync than min.insync.replicas: acks=all is refused.
+    /// The start of the longest period without a leader.
+    std::optional<sim::Instant> leaderless_since = std::nullopt;
+    /// The longest period in which the ISR was smaller than min.insync.replicas. The leader rejects
+    /// writes with acks=all in such a period.
     sim::Duration longest_below_min_isr = sim::Duration::zero();
     std::optional<sim::Instant> below_min_isr_since = std::nullopt;
-    std::vector<TimeSpan> without_leader = {};  // All such times, in order.
+    /// All periods without a leader, in chronological order.
+    std::vector<TimeSpan> without_leader = {};
     std::vector<TimeSpan> below_min_isr = {};
-    std::int64_t elections = 0;  // Changes of its leader, the first one not counted.
+    std::int64_t elections = 0;  // The number of leader changes, excluding the first election.
     std::int64_t unclean_elections = 0;
 };
 
-/// The states of a cluster in which clients wait.
+/// The states of a cluster that make clients wait.
 enum class OutageKind : std::uint8_t {
-    kNoController,              // None is active.
-    kNoLeader,                  // Of a partition.
-    kBelowMinIsr,               // acks=all is refused, and the high watermark stands still.
-    kStalledIsr,                // A follower does not fetch: acks=all waits until the ISR shrinks.
-    kNoGroupCoordinator,        // The group's partition of __consumer_offsets has no leader.
-    kDeadMember,                // It keeps its partitions until its session ends.
-    kRebalance,                 // Of a group.
-    kNoTransactionCoordinator,  // The same for __transaction_state.
-    kOpenTransaction,           // read_committed consumers cannot pass its first record.
+    kNoController,  // No controller is active.
+    kNoLeader,      // A partition has no leader.
+    /// The ISR is too small, so writes with acks=all are rejected and the high watermark does not
+    /// advance.
+    kBelowMinIsr,
+    kStalledIsr,  // A follower does not fetch, so writes with acks=all wait until the ISR shrinks.
+    kNoGroupCoordinator,  // The group's partition of __consumer_offsets has no leader.
+    kDeadMember,          // A dead group member keeps its partitions until its session expires.
+    kRebalance,           // A group is rebalancing.
+    kNoTransactionCoordinator,  // The producer's partition of __transaction_state has no leader.
+    /// read_committed consumers cannot read past the first record of an open transaction.
+    kOpenTransaction,
 };
 ENUM_NAMES(OutageKind);
 
-/// The longest time in which one thing was in one such state. A time that lasted to the end of the
-/// run counts up to there.
+/// The longest single outage of one kind for one subject. If an outage never ended, it is measured
+/// up to the end of the run.
 struct Outage {
     OutageKind kind = OutageKind::kNoLeader;
-    std::string subject;  // A partition, a group.id or a producer's name; empty for the cluster.
+    /// A partition, a group.id or a producer's name. Empty for the whole cluster.
+    std::string subject;
     TimeSpan longest = {sim::Instant::origin(), sim::Instant::origin()};
-    std::string what;          // Followed by the length: "group g had no coordinator".
-    std::string cause;         // "broker-1 was down, and __consumer_offsets-3 has no other replica"
-    std::string setting = {};  // The key that made it possible or that long; empty if none did.
-    std::int64_t times = 1;    // All such times.
+    /// A description, such as "group g had no coordinator". Reports append the duration.
+    std::string what;
+    std::string cause;  // "broker-1 was down, and __consumer_offsets-3 has no other replica"
+    /// The setting that made the outage possible or made it so long. Empty if there is no such
+    /// setting.
+    std::string setting = {};
+    std::int64_t times = 1;  // The number of outages of this kind for this subject.
 
     sim::Duration length() const { return longest.length(); }
 };
 
-/// A time in which a client made no progress with a partition, though it had work there.
+/// A period in which a client had work to do for a partition, but made no progress.
 struct ClientOutage {
     TimeSpan span = {sim::Instant::origin(), sim::Instant::origin()};
-    std::string client;     // "producer-1", "consumer-1" or "group g".
-    std::string topic;      // "orders"
-    std::string partition;  // "orders-0"; the topic if the producer had chosen none.
-    std::string cause;      // A sentence, never empty.
-    /// The state of the cluster that accounts for most of the time; none if the cause is another.
+    std::string client;  // "producer-1", "consumer-1" or "group g".
+    std::string topic;   // "orders"
+    /// For example, "orders-0". The topic name if the producer had not chosen a partition yet.
+    std::string partition;
+    std::string cause;  // A sentence that explains the outage. Never empty.
+    /// The state of the cluster that explains most of the outage. Empty if the outage has a
+    /// different cause.
     std::optional<OutageKind> kind = std::nullopt;
 
     sim::Duration length() const { return span.length(); }
 };
 
-/// The records of one topic that were harmed. A record counts once for each group or consumer that
-/// processed it twice or skipped it.
+/// The numbers of affected records in one topic. A record counts once for each group or consumer
+/// that processed it twice or skipped it.
 struct TopicImpact {
     std::string topic;
     std::int64_t lost = 0;
     std::int64_t repeated_in_log = 0;
-    std::int64_t processed_twice = 0;  // By a group or pipeline, from one place in the log.
+    /// Records that a group or pipeline processed twice from the same offset.
+    std::int64_t processed_twice = 0;
     std::int64_t reordered = 0;
     std::int64_t skipped = 0;
 };
 
-/// The part of a run by its faults: from the first that began until all was healed is "during".
+/// A period of a run, relative to its faults. kDuring lasts from the start of the first fault until
+/// all faults are healed.
 enum class FaultPeriod : std::uint8_t { kBefore, kDuring, kAfter };
 ENUM_NAMES(FaultPeriod);
 
-/// The time from a send to its acknowledgement or processing, over all sends that began in one
-/// period. The percentiles are exact up to 4 096 sends, and then at most 0.4 % off.
+/// The latency from a send to its acknowledgement or processing, for all sends that started in one
+/// period. The percentiles are exact for up to 4,096 sends. With more sends, the error is at most
+/// 0.4%.
 struct LatencySummary {
     FaultPeriod period;
     std::int64_t sends = 0;  // At least 1.
@@ -189,65 +214,76 @@ struct LatencySummary {
     sim::Duration worst = sim::Duration::zero();
 };
 
-/// The rates of a run, and the records that its readers were behind. A reader is a group, which
-/// processes records, or a consumer without a group, which is given them. Repeats do not count.
+/// The throughput of a run and the lag of its readers. A reader is a group, or a consumer without a
+/// group. For a group, processed records are counted. For a consumer without a group, received
+/// records are counted. A repeated record counts only once.
 struct Throughput {
-    double acknowledged_per_second = 0;  // From the first send to the last acknowledgement.
-    /// By the slowest reader that got any record, from the first send to its last record.
+    /// Measured from the first send to the last acknowledgement.
+    double acknowledged_per_second = 0;
+    /// The rate of the slowest reader that received any record. It is measured from the first send
+    /// to that reader's last record.
     double processed_per_second = 0;
-    /// The largest lag of a reader when the producers stopped: the offsets between its last
-    /// records and the last acknowledged ones, in all partitions.
+    /// The largest lag of any reader when the producers stopped. The lag is the distance from the
+    /// reader's last record to the last acknowledged record, summed over all partitions.
     std::int64_t lag = 0;
 };
 
-/// A client that had to wait because of one quota.
+/// A client that was throttled because of one particular quota.
 struct ThrottledClient {
     std::string user;
     std::string client_id;
     std::string quota;  // "producer_byte_rate=10000 of user alice"
     std::int64_t requests = 0;
-    sim::Duration total = sim::Duration::zero();  // During which any node throttled it.
+    /// The total time during which at least one node throttled the client.
+    sim::Duration total = sim::Duration::zero();
     sim::Duration longest = sim::Duration::zero();
 };
 
-/// The results of a run for its users, in numbers that add up.
-/// Invariant: sent = acknowledged + the records of `failed` + unanswered.
+/// The effect of a run on its users, in numbers.
+/// Invariant: sent = acknowledged + the records in `failed` + unanswered.
 struct RunImpact {
     std::int64_t sent = 0;
     std::int64_t acknowledged = 0;
-    std::int64_t unanswered = 0;  // Sends that had no end when the run ended.
-    std::int64_t lost = 0;        // Acknowledged, and in no log, though nothing deleted them.
-    std::int64_t repeated = 0;    // Records that are in the log more than once.
-    std::int64_t reordered = 0;   // Records that a reader was given out of order.
-    std::int64_t skipped = 0;     // Records that a consumer passed without being given them.
-    std::vector<DeletedUnread> deleted_unread = {};  // By limit; empty if there were none.
-    std::vector<FailedSends> failed = {};            // By error, the one of most records first.
-    std::vector<PartitionOutage> outages =
-        {};                      // The longest first; partitions without any are not here.
-    std::int64_t elections = 0;  // In all partitions.
-    /// The longest first. Short waits that are part of ordinary operation are not here.
+    std::int64_t unanswered = 0;  // Sends that were still pending when the run ended.
+    std::int64_t lost = 0;  // Acknowledged records that are not in any log and were not deleted.
+    std::int64_t repeated = 0;   // Records that are in the log more than once.
+    std::int64_t reordered = 0;  // Records that a reader received out of order.
+    std::int64_t skipped = 0;    // Records that a consumer moved past without receiving them.
+    /// One entry for each DeletedUnread::limit that deleted unread records.
+    std::vector<DeletedUnread> deleted_unread = {};
+    /// One entry for each error, sorted by number of records, largest first.
+    std::vector<FailedSends> failed = {};
+    /// The longest outage comes first. Partitions without an outage are omitted.
+    std::vector<PartitionOutage> outages = {};
+    std::int64_t elections = 0;  // The number of leader changes in all partitions.
+    /// The longest outage comes first. Short waits that are part of normal operation are omitted.
     std::vector<Outage> cluster_outages = {};
-    /// The longest time in which a producer had sends for a partition, and none was acknowledged.
-    /// None if that was never longer than a second.
+    /// The longest period in which a producer had pending sends for a partition, and no send was
+    /// acknowledged. Empty if no such period was longer than a second.
     std::optional<ClientOutage> longest_write_outage = std::nullopt;
-    /// The same for acknowledged records that waited for a group or consumer, which was given none
-    /// of that partition. The wait of a new group for its first assignment does not count.
+    /// The longest period in which a partition had acknowledged records for a group or consumer,
+    /// but the group or consumer received no record from it. The time that a new group waits for
+    /// its first assignment does not count. Empty if no such period was longer than a second.
     std::optional<ClientOutage> longest_read_outage = std::nullopt;
-    std::vector<TopicImpact> topics = {};  // By name; topics without harm are not here.
-    std::vector<LatencySummary> latency =
-        {};  // By period; those without an acknowledged send are not here.
-    /// The same from the send until a reader processed the record. Of a producer with more than
-    /// 65 536 sends, an even sample is measured: then `sends` and `worst` are estimates.
+    std::vector<TopicImpact> topics = {};  // Sorted by name. Topics without an impact are omitted.
+    /// The latency from send to acknowledgement in each period. Periods without an acknowledged
+    /// send are omitted.
+    std::vector<LatencySummary> latency = {};
+    /// The latency in each period from the send until a reader processed the record. If a producer
+    /// has more than 65,536 sends, only an evenly spaced sample is measured. `sends` and `worst`
+    /// are then estimates.
     std::vector<LatencySummary> end_to_end = {};
-    /// By group: its generations that had members, or its group epochs with KIP-848. The first
-    /// assignment counts. Empty if nodes are not seen.
+    /// The number of rebalances of each group, including the first assignment. This is the number
+    /// of generations that had members, or the number of group epochs with KIP-848. Empty if
+    /// RunConfig::sees_nodes is false.
     std::map<std::string, std::int64_t> rebalances = {};
     Throughput throughput = {};
-    std::vector<ThrottledClient> throttled = {};  // The one that waited longest first.
-    std::vector<ImpactTotal> impacts = {};     // The worst first; empty if nothing befell anybody.
-    std::vector<AccessRefusal> refusals = {};  // In the order of time.
-    /// One for each client, call, error, topic and cause: refusals first, then in the order of
-    /// time.
+    std::vector<ThrottledClient> throttled = {};  // The client that waited longest comes first.
+    /// The worst impact comes first. Empty if the run had no impact.
+    std::vector<ImpactTotal> impacts = {};
+    std::vector<AccessRefusal> refusals = {};  // In chronological order.
+    /// One entry for each combination of client, call, error, topic and cause. The entries with
+    /// `is_refusal` come first, and the others follow in chronological order.
     std::vector<ClientError> client_errors = {};
 };
 

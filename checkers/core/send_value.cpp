@@ -12,7 +12,7 @@ std::optional<SendValue> parse_send_value(std::string_view text) {
     const std::string_view digits = text.substr(slash + 1);
     if (digits.empty() || (digits[0] == '0' && digits.size() > 1)) return std::nullopt;
     std::uint64_t number = 0;
-    for (const char digit : digits) {  // std::from_chars takes several times as long.
+    for (const char digit : digits) {  // std::from_chars would take several times as long.
         number = 10 * number + static_cast<std::uint64_t>(digit - '0');
         if (digit < '0' || digit > '9' || number >= UINT32_MAX) return std::nullopt;
     }

@@ -8,18 +8,20 @@
 
 namespace assize::checkers {
 
-/// The parts of "producer-1/41", the value that facts have for the record of a send.
+/// The parts of a value such as "producer-1/41". Events use such a value to identify the record of
+/// a send.
 struct SendValue {
     std::string_view producer;
-    std::uint32_t number;  // Below UINT32_MAX.
+    std::uint32_t number;  // Always less than UINT32_MAX.
 };
 
-/// Returns none unless the text ends in a slash and such a number, without sign or leading zeros.
-/// So different texts are never the same send.
+/// Parses a value such as "producer-1/41". Returns std::nullopt unless the text ends in a slash and
+/// a number below UINT32_MAX. The number must have no sign and no leading zeros, so that two
+/// different texts never identify the same send.
 std::optional<SendValue> parse_send_value(std::string_view text);
 
-/// Returns true for a run of send_invoked or send_ended in which all values can be parsed. They
-/// have one producer and consecutive numbers.
+/// Returns true if `run` is a series of send_invoked or send_ended events whose values can all be
+/// parsed. The values in such a series have the same producer and consecutive numbers.
 bool is_run_of_sends(const sim::Event& run);
 
 }  // namespace assize::checkers

@@ -8,7 +8,7 @@
 
 namespace assize::checkers {
 
-/// A figure of a run that a scenario can limit: see docs/results.md#limits-on-service.
+/// A measurement for which a scenario can set a limit. See docs/results.md#limits-on-service.
 enum class Measure : std::uint8_t {
     kFailedSends,
     kWriteOutage,
@@ -26,7 +26,7 @@ constexpr std::string_view to_string(Measure measure) {
     return index < kMeasureNames.size() ? kMeasureNames[index] : "?";
 }
 
-/// The largest value of a figure that a scenario accepts.
+/// The largest value that a scenario accepts for a measurement.
 struct ServiceLimit {
     enum class Unit : std::uint8_t { kCount, kPartsPerMillion, kNanoseconds };
 
@@ -37,12 +37,14 @@ struct ServiceLimit {
     bool operator==(const ServiceLimit&) const = default;
 };
 
-/// The comparison of a run with one limit.
+/// The result of checking a run against one limit.
 struct LimitVerdict {
     ServiceLimit limit;
-    /// In the unit of the limit. None if the run has nothing to measure, which leaves it undecided.
+    /// The measured value, in the unit of the limit. Empty if the run had nothing to measure, which
+    /// makes the run undecided.
     std::optional<std::int64_t> observed = std::nullopt;
-    /// The client, group or records behind the figure, or the reason why there is no figure.
+    /// The client, group or records that produced the measured value. If `observed` is empty, the
+    /// reason why nothing was measured.
     std::string detail = {};
 
     bool is_exceeded() const { return observed > limit.most; }

@@ -12,40 +12,45 @@
 
 namespace assize::checkers {
 
-/// The kinds of violations. Those of records have Jepsen's names.
+/// The kinds of violations. The kinds that are about records use Jepsen's names.
 enum class Anomaly : std::uint8_t {
-    kLostWrite,             // An acknowledged record is not in the log.
-    kDuplicateWrite,        // A record is at two offsets.
-    kReorderedWrite,        // A record is behind one that was sent after it.
-    kMisplacedWrite,        // Records with one key are in two partitions.
-    kInconsistentOffsets,   // Two clients saw different records at one offset.
-    kUnexpectedRead,        // A record exists that was not sent, or that failed for certain.
-    kPollSkip,              // A consumer passed a record.
-    kNonmonotonicPoll,      // A consumer went back.
-    kTornTransaction,       // A transaction took effect in part, or not as its producer was told.
-    kAbortedRead,           // A consumer read a record of an aborted transaction ...
-    kUncommittedRead,       // ... of an open one ...
-    kUnstableRead,          // ... or one behind the begin of another producer's open transaction.
-    kRepeatedProcessing,    // A group or pipeline processed a record twice ...
-    kSkippedProcessing,     // ... or not at all.
-    kWrongResult,           // A result of a pipeline does not follow from the inputs before it.
-    kCommitRegression,      // A lower offset was committed after a higher one.
-    kStaleOffsetFetch,      // A coordinator returned an older offset than the acknowledged one.
-    kTwoOwners,             // Two members of a group had one partition.
-    kLateSend,              // A send did not end within its timeouts.
-    kNoRecovery,            // After healing, a broker or partition is still impaired ...
-    kConsumerBehind,        // ... a consumer or group does not catch up ...
-    kUnstableGroup,         // ... a group does not become stable ...
-    kOpenTransaction,       // ... or a transaction does not end.
+    kLostWrite,            // An acknowledged record is not in the log.
+    kDuplicateWrite,       // A record is stored at two offsets.
+    kReorderedWrite,       // A record is stored after a record that was sent later.
+    kMisplacedWrite,       // Records with the same key are in two partitions.
+    kInconsistentOffsets,  // Two clients saw different records at the same offset.
+    kUnexpectedRead,  // A record exists although it was never sent, or its send definitely failed.
+    kPollSkip,        // A consumer skipped a record.
+    kNonmonotonicPoll,  // A consumer went back to an earlier offset.
+    /// A transaction took effect only in part, or its outcome differs from what its producer was
+    /// told.
+    kTornTransaction,
+    kAbortedRead,         // A consumer read a record of an aborted transaction.
+    kUncommittedRead,     // A consumer read a record of an open transaction.
+    kUnstableRead,        // A consumer read past the start of another producer's open transaction.
+    kRepeatedProcessing,  // A group or pipeline processed a record twice.
+    kSkippedProcessing,   // A group or pipeline never processed a record.
+    kWrongResult,         // A result of a pipeline does not match the preceding inputs.
+    kCommitRegression,    // A lower offset was committed after a higher one.
+    /// A coordinator returned an offset that is older than the last acknowledged commit.
+    kStaleOffsetFetch,
+    kTwoOwners,             // Two members of a group owned the same partition.
+    kLateSend,              // A send did not complete within its timeouts.
+    kNoRecovery,            // A broker or partition has not recovered after healing.
+    kConsumerBehind,        // A consumer or group does not catch up after healing.
+    kUnstableGroup,         // A group does not become stable after healing.
+    kOpenTransaction,       // A transaction does not end after healing.
     kBrokenQuota,           // A client was throttled too little or too much.
-    kWrongAccess,           // A node broke a rule of logins or ACLs ...
-    kStaleAccess,           // ... or used a right or a password after it was revoked.
+    kWrongAccess,           // A node violated a rule about logins or ACLs.
+    kStaleAccess,           // A node accepted a permission or password after it was revoked.
     kLostMetadata,          // The controllers lost committed metadata.
-    kLocalInvariant,        // An invariant that compares a log with its own disk is violated ...
-    kRoleInvariant,         // ... one about roles, epochs and timeouts ...
-    kReplicaInvariant,      // ... one about the records of replicas ...
-    kTransactionInvariant,  // ... or one about transactions.
-    kUnverifiedWrite,       // A leader wrote a batch of a transaction that lacks its partition.
+    kLocalInvariant,        // An invariant that compares a log with its own disk is violated.
+    kRoleInvariant,         // An invariant about roles, epochs or timeouts is violated.
+    kReplicaInvariant,      // An invariant about the records in replicas is violated.
+    kTransactionInvariant,  // An invariant about transactions is violated.
+    /// A leader wrote a transactional batch, although the partition had not been added to the
+    /// transaction.
+    kUnverifiedWrite,
 };
 
 /// A set of anomalies.
@@ -73,7 +78,7 @@ private:
     std::uint64_t bits_ = 0;
 };
 
-/// The numbers [begin, end).
+/// The half-open range of numbers [begin, end).
 struct Range {
     std::int64_t begin = std::numeric_limits<std::int64_t>::min();
     std::int64_t end = std::numeric_limits<std::int64_t>::max();
@@ -82,34 +87,44 @@ struct Range {
     bool operator==(const Range&) const = default;
 };
 
-/// The part of a run that a violation is about, or that a cause has touched. An empty name and an
-/// unlimited range stand for any.
+/// The part of a run that a violation is about, or that a known cause has affected. An empty name
+/// or an unlimited range matches everything.
 struct Scope {
     std::string partition = {};  // "orders-0"
     Range offsets = {};
-    Range leader_epochs = {};  // In which the records were written; -1 if that is unknown.
-    std::string client = {};   // The name of its process.
-    std::string peer = {};     // A second client of a violation. A cause may have touched either.
+    /// The leader epochs in which the records were written, or -1 if the epoch is unknown.
+    Range leader_epochs = {};
+    std::string client = {};  // The name of the client's process.
+    /// A second client that is involved in the violation. A cause may have affected either client.
+    std::string peer = {};
     std::string group = {};
     std::string transactional_id = {};
-    Range transactions = {};  // Indexes in the ledger's transactions.
-    std::string node = {};    // The name of its process.
+    Range transactions = {};  // Indexes into the ledger's list of transactions.
+    std::string node = {};    // The name of the node's process.
 
     bool operator==(const Scope&) const = default;
 };
 
-/// One case in which a property does not hold, whether or not it was promised.
+/// One case in which a guarantee does not hold, whether or not Kafka gives that guarantee with the
+/// configuration.
 struct Violation {
     Anomaly anomaly;
     Scope scope;
-    /// The event that made it certain; for a loss, the one that removed the record.
+    /// The event that made the violation certain. For a lost record, this is the event that removed
+    /// the record.
     sim::EventId at;
-    /// Fills in the summary, expected, observed, witness and subjects. Requires: its checker lives.
+    /// Fills in the fields `summary`, `expected`, `observed`, `witness` and `subjects` of a
+    /// verdict.
+    /// Requires: The checker that found the violation must still exist.
     std::function<void(PropertyVerdict&)> describe;
-    std::int64_t cases = 1;                          // The records or events that it stands for.
-    std::string producer = {};                       // Of its record, if there is one.
-    std::optional<std::int8_t> acks = std::nullopt;  // If it rests on an acknowledgement.
-    /// Replaces the reason why its property is not promised, if that reason is not its cause.
+    std::int64_t cases = 1;  // The number of records or events that this violation represents.
+    /// The producer of the affected record, if the violation is about a record.
+    std::string producer = {};
+    /// The acks setting, if the violation depends on an acknowledgement.
+    std::optional<std::int8_t> acks = std::nullopt;
+    /// The actual cause of the violation, or empty. If Kafka does not give the guarantee, the
+    /// verdict normally explains why not. This text replaces that explanation when the violation
+    /// has a different cause.
     std::string own_cause = {};
 };
 

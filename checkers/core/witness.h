@@ -11,31 +11,33 @@
 
 namespace assize::checkers {
 
-/// The role of the step at which a record was acknowledged.
+/// The WitnessStep::role of the event at which a record was acknowledged.
 inline constexpr std::string_view kThePromise = "the promise";
 
-/// The role of an earlier step that a violation of an invariant is compared with.
+/// The WitnessStep::role of an earlier event that conflicts with the event that violated an
+/// invariant.
 inline constexpr std::string_view kContradicted = "what it contradicts";
 
 inline constexpr std::size_t kMaxWitness = 7;
 
-/// Sorts the steps of a witness, and removes duplicates and unknown events (id 0). If there are
-/// more than seven, keeps the first ones and the last.
+/// Sorts the steps of a witness, and removes duplicates and unknown events (id 0). If more than
+/// seven steps remain, keeps the first six steps and the last step.
 void keep_few(std::vector<WitnessStep>& witness);
 
-/// Returns the subjects of an event as copies that outlive it.
+/// Returns copies of an event's subjects. The copies stay valid after the event is gone.
 std::vector<SubjectRange> subjects_of(const sim::Event& event, const sim::Trace& trace);
 
-/// Returns the topic of a partition: "orders" for "orders-0".
+/// Returns the topic of a partition, for example "orders" for "orders-0".
 std::string_view topic_of(std::string_view partition);
 
-/// Returns the label "orders-0" of the partition that a fact names by its topic and its index.
+/// Returns a name such as "orders-0" for an event that has the fields `topic` and `partition`.
 template <class Fact>
 std::string label_in(const Fact& fact) {
     return std::string(fact.topic) + "-" + std::to_string(fact.partition);
 }
 
-/// Returns the partition whose records an event is about, if any.
+/// Returns the partition whose records an event is about, or std::nullopt if there is no such
+/// partition.
 std::optional<sim::NameId> partition_of(const sim::Event& event);
 
 }  // namespace assize::checkers

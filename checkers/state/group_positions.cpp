@@ -47,8 +47,10 @@ void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<S
     if (turns.empty() || first > 0) add(nullptr, false, first);
     for (std::size_t i = 0; i < turns.size(); ++i) {
         const bool is_last = i + 1 == turns.size();
-        if (!is_last && turns[i + 1].index == turns[i].index) continue;  // It was replaced at once.
-        // A seek just before the partition is lost says nothing about the position of the group.
+        // The next turn replaced this position before any record was delivered.
+        if (!is_last && turns[i + 1].index == turns[i].index) continue;
+        // If a consumer seeks just before it loses the partition, the seek does not show the
+        // position of the group.
         const bool is_unused = is_last && i > 0 && read_span.over != kNoEvent &&
                                turns[i].index == read_span.deliveries.size() &&
                                turns[i].reason == model::PositionReason::kSeek;
@@ -70,7 +72,8 @@ const Stretch* GroupPartition::stretch_with(std::size_t read_span, std::int64_t 
     const Stretch* found = nullptr;
     for (const std::uint32_t number : stretches_of[read_span]) {
         const Stretch& each = stretches[number];
-        // An application may process a record after the position was set back behind it.
+        // Search the earlier stretches too, because an application may process a record after the
+        // consumer's position was moved back.
         if (each.first_delivered > before && found) break;
         if (!found || (offset >= each.begin && offset < each.end)) found = &each;
     }

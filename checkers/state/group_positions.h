@@ -11,53 +11,62 @@
 
 namespace assize::checkers {
 
-/// A part of a read span in which the consumer went on from record to record.
+/// A period in which a consumer read consecutive records without a jump in its position. A stretch
+/// is part of a read span, which covers one assignment of a partition to the consumer.
 struct Stretch {
     const state::ReadSpan* read_span;
-    std::uint32_t read_span_index;                // In GroupPartition::read_spans.
-    const state::ReadSpan::Turn* turn = nullptr;  // Set its position. Null: that is not known.
-    bool replaces_turn = false;    // Another position was set just before, and was out of range.
-    sim::EventId began;            // When it got its position.
-    sim::EventId first_delivered;  // `began` if no record was.
-    std::int64_t begin;            // That position.
-    std::int64_t end;              // After the last record that was delivered.
+    std::uint32_t read_span_index;  // An index into GroupPartition::read_spans.
+    /// The change of position that started this stretch. Null if it is unknown.
+    const state::ReadSpan::Turn* turn = nullptr;
+    /// True if another position was set just before this stretch, and was out of range.
+    bool replaces_turn = false;
+    sim::EventId began;  // The event at which the consumer got its starting position.
+    /// The first delivery of a record, or `began` if no record was delivered.
+    sim::EventId first_delivered;
+    std::int64_t begin;  // The starting position.
+    std::int64_t end;    // The offset after the last delivered record.
 
     std::optional<model::PositionReason> set_by() const {
         return turn ? std::optional(turn->reason) : std::nullopt;
     }
-    /// The time at which the offsets were in force that decided on its position.
+    /// Returns the event at which the starting position was determined. The offsets that were
+    /// committed at this event are the ones that apply to the stretch.
     sim::EventId decided() const;
 };
 
-/// The course of one consumer group in one partition: who read which records, in order of time.
-/// Invariant: `stretches` are in the order in which they began.
+/// The history of one consumer group in one partition. It shows which consumer read which records,
+/// in chronological order.
+/// Invariant: `stretches` is sorted by Stretch::began.
 struct GroupPartition {
     std::uint32_t group;
     std::uint32_t partition;
     const state::Commits::OfPartition* commits;
     std::vector<const state::ReadSpan*> read_spans = {};
     std::vector<Stretch> stretches = {};
-    std::vector<std::vector<std::uint32_t>> stretches_of = {};  // By the index of the read span.
-    /// The records that its application processed, in order of time; by the index of the read span.
+    /// For each read span, the indexes of its entries in `stretches`.
+    std::vector<std::vector<std::uint32_t>> stretches_of = {};
+    /// For each read span, the records that the application processed, in chronological order.
     std::vector<const state::PackedVector<state::Processing>*> processed = {};
-    /// The same of a pipeline, if `processed` refers to it.
+    /// For each read span, the inputs that a pipeline processed. For a pipeline, `processed` points
+    /// to these vectors.
     std::vector<state::PackedVector<state::Processing>> inputs = {};
-    /// The inputs of a pipeline with a result whose transaction has no marker yet.
+    /// The offsets of a pipeline's inputs whose output is in a transaction that has no marker yet.
     std::set<std::int64_t> undecided = {};
-    /// True if its consumers do not get the records of aborted transactions.
+    /// True if the group's consumers do not receive the records of aborted transactions.
     bool reads_committed = false;
-    /// The event from which on the group had to read the partition, although it got a position
-    /// there only later, by auto.offset.reset=latest. None if it had one from its first generation
-    /// on.
+    /// The event since which the group should have read the partition. It is set if the group got
+    /// its first position only in a later generation, through auto.offset.reset=latest. It is empty
+    /// if the group had a position from its first generation.
     std::optional<sim::EventId> due_since = std::nullopt;
 
-    /// Returns the latest stretch of a read span that has the offset and began before the event, or
-    /// else its first. Null if it has none. `read_span` is an index in `read_spans`.
+    /// Returns the latest stretch of a read span that contains `offset` and started before the
+    /// event `before`. If no stretch matches, returns the first stretch of the read span. Returns
+    /// null if the read span has no stretches. `read_span` is an index into `read_spans`.
     const Stretch* stretch_with(std::size_t read_span, std::int64_t offset,
                                 sim::EventId before) const;
 };
 
-/// Returns the histories of all groups, by group and partition.
+/// Returns the history of each group in each partition, sorted by group and partition.
 std::vector<GroupPartition> histories_of(const state::Ledger& ledger);
 
 }  // namespace assize::checkers

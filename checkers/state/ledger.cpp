@@ -13,7 +13,8 @@
 namespace assize::checkers::state {
 namespace {
 
-/// Hands a fact to one of the ledger's parts if it is one of these.
+/// Passes the event to `to` if the event's type is one of `Facts`. Returns true if the event was
+/// passed.
 template <class... Facts, class To>
 bool hand_over(const EventOf<Facts...>& event, To& to) {
     const auto hand = [&](const auto* fact) {
@@ -30,7 +31,7 @@ void Ledger::on_event(const Events& event) {
     if (hand_over(FactsOfLogs(event), logs_)) return;
     if (hand_over(FactsOfSends(event), sends_)) return;
     if (hand_over(FactsOfReadSpans(event), read_spans_)) return;
-    // The end of a transaction is also one of its commits.
+    // Do not return here, because `commits_` also needs the end of a transaction.
     hand_over(FactsOfTransactions(event), transactions_);
     if (hand_over(FactsOfCommits(event), commits_)) return;
     if (const auto* awaited = event.as<model::ConsumersAwaited>()) {
@@ -70,7 +71,8 @@ std::int64_t Ledger::log_start_seen(std::uint32_t partition) const {
     for (const ReadSpan& read_span : read_spans_.all()) {
         if (read_span.partition != partition) continue;
         start = std::max(start, read_span.final_from);
-        // Retention goes on during the final read, and after it.
+        // Retention continues during and after the final read, so any reset to the earliest offset
+        // may show a higher log start offset.
         if (!resets_to_earliest_(read_spans_.reader_name(read_span.reader))) continue;
         for (const ReadSpan::Turn& turn : read_span.turns) {
             if (turn.reason == model::PositionReason::kReset)

@@ -24,18 +24,20 @@
 
 namespace assize::checkers::state {
 
-/// The record of every send and offset: the requests of users and their results, what leaders wrote
-/// and replicas dropped, what readers were given, what consumer groups processed and committed; and
-/// what all that adds up to.
+/// Tracks every send and every offset of a run. The ledger stores the clients' requests and their
+/// results, the batches that leaders wrote and replicas dropped, the records that consumers
+/// received, and the records that groups processed and committed. record_index() combines this
+/// information.
 ///
-/// Facts name batches by checksum, where logs speak, and by their users' numbers, where producers
-/// do: producer_batch_sent has both, and so connects them. Values connect records with sends. Where
-/// a leader alters a batch (LogAppendTime) batch_appended says which checksum it came with. Should
-/// it not, acknowledged offsets and delivered records have to do, and a send of which neither is
-/// known remains an open question.
+/// Log events identify a batch by its checksum, and producer events identify it by the numbers of
+/// its sends. The event producer_batch_sent has both, so it connects the two views. The value of a
+/// record identifies its send. If a leader changes a batch (LogAppendTime), the event
+/// batch_appended gives the original checksum. If that checksum is missing, the ledger relies on
+/// acknowledged offsets and delivered records. The outcome of a send that has neither remains
+/// unknown.
 ///
-/// Time is linear in the records. Memory is linear in the batches and in the distinct keys; the
-/// records of a batch add a few bytes each (PackedVector).
+/// Time is linear in the number of records. Memory is linear in the number of batches and distinct
+/// keys. Each record of a batch adds a few bytes (see PackedVector).
 /// Source: docs/kafka/invariants.md#histories-of-clients.
 class Ledger {
 public:
@@ -63,27 +65,30 @@ public:
     using Events = EventOfAll<FactsOfLogs, FactsOfSends, FactsOfReadSpans, FactsOfTransactions,
                               FactsOfCommits, EventOf<sim::ProcessDied, model::ConsumersAwaited>>;
 
-    /// The arguments must outlive this object. The history must get each event first.
+    /// The arguments must outlive this object. `history` must receive each event before the ledger
+    /// does.
     Ledger(const sim::Trace& trace, ClusterHistory& history) : trace_(trace), history_(history) {}
     Ledger(const Ledger&) = delete;
     Ledger& operator=(const Ledger&) = delete;
 
-    /// Returns true if the topic of a partition, "orders-0", may be compacted: its records give way
-    /// to later ones of the same key. Without a rule no topic may.
+    /// A function that returns true if a partition, such as "orders-0", may be compacted. If no
+    /// rule is set, the ledger assumes that no partition is compacted.
     using CompactionRule = std::function<bool(std::string_view partition)>;
     void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
 
-    /// Returns true if delete.retention.ms has passed for a tombstone that was sent to a partition
-    /// at that time. Without a rule it never has.
+    /// A function that returns true if delete.retention.ms has passed for a tombstone that was sent
+    /// to `partition` at the time `sent`. If no rule is set, tombstones never expire.
     using TombstoneRule = std::function<bool(std::string_view partition, sim::Instant sent)>;
     void set_tombstone_rule(TombstoneRule rule) { has_expired_ = std::move(rule); }
 
-    /// Makes up for the facts of brokers, which will not come: see RunConfig::sees_nodes.
-    /// The rule returns true for a reader with auto.offset.reset=earliest.
+    /// decide_from_clients() makes the ledger rely on the clients' events, for a run without events
+    /// from brokers (see RunConfig::sees_nodes). The rule must return true for a reader with
+    /// auto.offset.reset=earliest.
     using EarliestRule = std::function<bool(std::string_view reader)>;
     void decide_from_clients(EarliestRule rule) { resets_to_earliest_ = std::move(rule); }
     bool sees_nodes() const { return !resets_to_earliest_; }
-    /// Returns the highest log start that a reader was told. Requires: not sees_nodes().
+    /// Returns the highest log start offset that any reader has seen.
+    /// Requires: sees_nodes() must be false.
     std::int64_t log_start_seen(std::uint32_t partition) const;
 
     /// Calls Commits::set_epoch_lookup().
@@ -91,7 +96,7 @@ public:
         commits_.set_epoch_lookup(std::move(lookup));
     }
 
-    /// It must see the run from its first fact on.
+    /// The ledger must receive the events of the run from the start.
     void on_event(const Events& event);
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 
@@ -100,22 +105,25 @@ public:
     const ReadSpans& read_spans() const { return read_spans_; }
     const Commits& commits() const { return commits_; }
     const Transactions& transactions() const { return transactions_; }
-    /// Added up when it is first asked for: no fact may come afterwards, unless it is provisional.
+    /// Returns the index of all records, which is built at the first call. After that call, the
+    /// ledger must not receive more events, unless the call was made after begin_provisional().
     const RecordIndex& record_index() const;
 
-    /// Between these calls the ledger is read although the run will go on, and sees no fact. The
-    /// second forgets what was added up. Requires: sees_nodes().
+    /// Between these two calls, the ledger can be read although the run has not ended. The ledger
+    /// must not receive events in that time. end_provisional() discards the record index.
+    /// Requires: sees_nodes() must be true.
     void begin_provisional() { is_provisional_ = true; }
     void end_provisional();
     bool is_provisional() const { return is_provisional_; }
 
-    /// Returns the outcome of the transaction that a record was in. Requires: as record_index().
+    /// Returns the outcome of the transaction that contains a record.
+    /// Requires: The conditions of record_index() apply.
     TransactionFate fate_of(const OffsetRow& row) const { return record_index().fate_of(row); }
     TransactionFate fate_of(const RecordLocation& location) const {
         return record_index().fate_of(location);
     }
-    /// Whether a consumer that reads only committed transactions gets the record of an offset, now
-    /// or later. Requires: as record_index().
+    /// Returns true if a read_committed consumer receives the record at this offset, now or later.
+    /// Requires: The conditions of record_index() apply.
     bool is_for_committed_readers(std::uint32_t partition, std::int64_t offset,
                                   const OffsetRow& row) const;
 
@@ -126,9 +134,9 @@ public:
     std::uint32_t partitions() const { return partitions_.size(); }
     const std::string& group_name(std::uint32_t group) const { return groups_[group]; }
     std::uint32_t find_group(std::string_view name) const { return groups_.find(name); }
-    /// A topic, a key, or an error.
+    /// Returns the topic name, key or error name that is stored under this number.
     const std::string& word(std::uint32_t word) const { return words_[word]; }
-    /// As in facts: "producer-1/41".
+    /// Returns the name that events use for a send, such as "producer-1/41".
     std::string name_of(SendRef send) const;
 
 private:

@@ -11,8 +11,9 @@
 
 namespace assize::checkers::state {
 
-/// A value for each offset that was set: dense where offsets are, and no larger for an offset that
-/// is far beyond all others. The values are in a PackedVector, so they go in and out by value.
+/// A map from offsets to values. Neighbouring offsets are stored together in pages, so an offset
+/// that is far from all others costs only one more page. The values are stored in a PackedVector,
+/// so the map returns copies and not references.
 template <class T>
 class OffsetMap {
 public:
@@ -21,7 +22,7 @@ public:
         if (page == kNoPage || !known_[page][index_of(offset)]) return std::nullopt;
         return values_[page * kSize + index_of(offset)];
     }
-    /// Returns the defaults of T for an offset that was not set.
+    /// Returns the value at `offset`, or a default-constructed T if the offset was not set.
     T get(std::int64_t offset) const { return find(offset).value_or(T{}); }
     void set(std::int64_t offset, const T& value) {
         if (page_of(offset) == kNoPage) {
@@ -34,7 +35,7 @@ public:
         values_.grow_to(index + 1, value);
         values_.set(index, value);
     }
-    /// Calls edit(T&) on the result of get(), and stores that.
+    /// Calls edit(T&) on the result of get(), and stores the edited value.
     template <class Edit>
     void update(std::int64_t offset, Edit edit) {
         T value = get(offset);
@@ -42,12 +43,13 @@ public:
         set(offset, value);
     }
 
-    /// Calls visit(offset, value) in the order of offsets. It may set the offset that it is given.
+    /// Calls visit(offset, value) for each entry, in offset order. `visit` may call set() for the
+    /// offset that it is visiting.
     template <class Visit>
     void for_each(Visit visit) const {
         for (const auto& [number, page] : pages_) visit_page(number, page, 0, kSize, visit);
     }
-    /// The same for the offsets [begin, end).
+    /// Like for_each(), but visits only the offsets in [begin, end).
     template <class Visit>
     void for_each_in(std::int64_t begin, std::int64_t end, Visit visit) const {
         if (begin >= end) return;
@@ -83,9 +85,10 @@ private:
         return last_page_;
     }
 
-    std::map<std::int64_t, std::size_t> pages_;  // By offset / kSize; counted in order of creation.
-    std::vector<std::bitset<kSize>> known_;      // By page.
-    PackedVector<T> values_;                     // kSize for each page; the last may have fewer.
+    /// Maps offset / kSize to a page number. Pages are numbered in the order of their creation.
+    std::map<std::int64_t, std::size_t> pages_;
+    std::vector<std::bitset<kSize>> known_;  // For each page, the offsets that were set.
+    PackedVector<T> values_;  // Each page has kSize values, but the last page may have fewer.
     mutable std::int64_t last_number_ = 0;
     mutable std::size_t last_page_ = kNoPage;
 };

@@ -16,28 +16,31 @@
 
 namespace assize::checkers::state {
 
-/// The sizes of a PackedVector. They decide on memory and time only, never on a value.
+/// The size parameters of a PackedVector. They affect only memory use and speed, never the stored
+/// values.
 struct Packing {
     unsigned block_bits = 8;        // A block has 2^block_bits entries.
-    std::size_t plain_blocks = 32;  // At least 1. The most blocks that are unpacked.
+    std::size_t plain_blocks = 32;  // The maximum number of unpacked blocks. Must be at least 1.
 };
-/// The sizes of the vectors that are made from now on. Only tests change them.
+/// The parameters that newly created vectors use. Only tests change them.
 inline Packing packing_of_new_vectors;
 
-/// A sequence of structs of integers, which stores runs: entries whose fields all differ from those
-/// of their predecessors by the same steps, as those of the records of a batch do. A run takes some
-/// tens of bytes, however long it is; an entry that fits no run, 1 to 3 bytes for each field that
-/// changes its step; a block, 100 bytes.
+/// A compressed vector of structs that consist of integers. The vector stores runs of entries.
+/// Within a run, each field changes by a constant step from one entry to the next, as it does for
+/// the records of a batch. A run of any length takes some tens of bytes. An entry that fits no run
+/// takes 1 to 3 bytes for each field whose step changes. Each block of entries takes another 100
+/// bytes.
 ///
-/// The blocks that were opened last stay plain. Reading or writing there is as fast as in a
-/// std::vector. Elsewhere it takes up to some microseconds, in which one block is packed and
-/// another unpacked. So entries go in and out by value, and nothing can refer into the storage.
+/// The most recently opened blocks stay unpacked ("plain"), and access to them is as fast as in a
+/// std::vector. Access to any other block takes up to a few microseconds, because one block is
+/// packed and another is unpacked. Entries are therefore passed by value, and callers cannot keep
+/// references to them.
 template <class T>
 class PackedVector {
     static_assert(std::has_unique_object_representations_v<T>, "padding would break the runs");
 
 public:
-    /// Stays valid when entries are set or added.
+    /// An iterator that stays valid when entries are changed or added.
     struct Iterator {
         using iterator_category = std::input_iterator_tag;
         using difference_type = std::ptrdiff_t;
@@ -53,19 +56,20 @@ public:
     };
 
     PackedVector() = default;
-    /// Keeps `times` as many blocks plain, for entries that are used out of order.
+    /// Multiplies the number of unpacked blocks by `times`. Use this constructor if the entries are
+    /// accessed out of order.
     explicit PackedVector(std::size_t times) { packing_.plain_blocks *= times; }
 
     std::size_t size() const { return size_; }
     bool empty() const { return size_ == 0; }
     Iterator begin() const { return {this, 0}; }
     Iterator end() const { return {this, size_}; }
-    /// Requires: `index` < size().
+    /// Requires: `index` must be less than size().
     T operator[](std::size_t index) const { return open(index).entries[index_in_block(index)]; }
     T front() const { return (*this)[0]; }
     T back() const { return (*this)[size_ - 1]; }
 
-    /// Requires: `index` < size().
+    /// Requires: `index` must be less than size().
     void set(std::size_t index, const T& entry) { change(index)[index_in_block(index)] = entry; }
     /// Calls edit(T&) on a copy of an entry, and stores the copy.
     template <class Edit>
@@ -74,8 +78,9 @@ public:
         edit(entry);
         set(index, entry);
     }
-    /// Calls edit(T&) on each entry of [begin, end) in order, in place, which is much faster.
-    /// Requires: `end` <= size(); `edit` does not use this vector.
+    /// Calls edit(T&) on each entry in [begin, end), in order. The entries are edited in place,
+    /// which is much faster than update().
+    /// Requires: `end` must be at most size(), and `edit` must not use this vector.
     template <class Edit>
     void update_each(std::size_t begin, std::size_t end, Edit edit) {
         CHECKER_ASSERT(begin >= end || end <= size_, "a range is within its vector");
@@ -102,8 +107,8 @@ public:
     }
 
 private:
-    /// An entry, or a step, as words of 32 bits; arithmetic is modulo 2^32. One instruction adds
-    /// four of them, which makes packing and unpacking three times as fast.
+    /// An entry or a step, represented as 32-bit words. Arithmetic is modulo 2^32. One instruction
+    /// adds four words, which makes packing and unpacking three times as fast.
     using FourWords [[gnu::vector_size(16)]] = std::uint32_t;
     struct Words {
         FourWords fours[(sizeof(T) + 15) / 16] = {};
@@ -116,12 +121,14 @@ private:
     static_assert(sizeof(T) % 4 == 0 && kWords <= 32);
     static constexpr std::size_t kPacked = SIZE_MAX;
 
-    /// Invariant: a block without runs is plain. If it has both forms, they are equal.
+    /// Invariant: If `runs` is empty, the block is unpacked. If a block has both a packed and an
+    /// unpacked form, the two forms contain the same entries.
     struct Block {
-        /// For each run: a mask of the words whose steps differ from those of the run before, these
-        /// steps, and the number of entries. The first run begins from an entry of zeros.
+        /// The packed form. Each run consists of a bit mask, some steps, and the number of entries.
+        /// The mask marks the words whose step differs from the previous run, and only these steps
+        /// are stored. The first run starts from an entry in which all words are zero.
         Bytes runs = {};
-        std::size_t plain = kPacked;  // In plain_.
+        std::size_t plain = kPacked;  // The index of the unpacked form in plain_, or kPacked.
     };
     struct Plain {
         std::size_t block;
@@ -148,7 +155,8 @@ private:
         return plain.entries;
     }
 
-    /// Unpacks a block in place of the one that was opened first.
+    /// Unpacks a block. If all slots are in use, first packs the block that has been unpacked the
+    /// longest.
     [[gnu::noinline]] void make_plain(std::size_t number) const {
         const std::size_t slot = opened_++ % packing_.plain_blocks;
         if (slot == plain_.size()) {
@@ -165,8 +173,8 @@ private:
                        "unpacking restores all entries of a block");
     }
 
-    /// Returns true if the words of `entry` are those of `before` plus `step`, and then moves both
-    /// on to `entry`.
+    /// Returns true if `entry` equals `before` plus `step`. In either case, sets `step` to the
+    /// actual difference and `before` to `entry`.
     static bool follows(const T& entry, Words& before, Words& step) {
         Words words;
         std::memcpy(static_cast<void*>(words.fours), std::addressof(entry), sizeof(T));
@@ -192,7 +200,7 @@ private:
             count += 1;
         }
         put_number(runs, count);
-        return Bytes(runs.begin(), runs.end());  // Without spare capacity.
+        return Bytes(runs.begin(), runs.end());  // The copy has no spare capacity.
     }
 
     static void put_step(Bytes& runs, const Words& step, const Words& last) {
@@ -201,7 +209,7 @@ private:
         put_number(runs, mask);
         for (; mask != 0; mask &= mask - 1) {
             const std::uint32_t word = step.get(std::countr_zero(mask));
-            put_number(runs, (word << 1) ^ (0U - (word >> 31)));  // The sign is the lowest bit.
+            put_number(runs, (word << 1) ^ (0U - (word >> 31)));  // The lowest bit stores the sign.
         }
     }
 
@@ -225,7 +233,8 @@ private:
         entries.resize(size, zeros);
     }
 
-    /// Writes seven bits to a byte, the lowest first. The eighth bit says that more follow.
+    /// Writes a number with seven bits in each byte, starting with the lowest bits. The eighth bit
+    /// of a byte is set if more bytes follow.
     static void put_number(Bytes& bytes, std::uint32_t number) {
         for (; number > 0x7f; number >>= 7)
             bytes.push_back(static_cast<std::uint8_t>(number | 0x80));
@@ -244,7 +253,7 @@ private:
     std::size_t size_ = 0;
     mutable std::vector<Block> blocks_;
     mutable std::vector<Plain> plain_;
-    mutable std::size_t opened_ = 0;  // The number of calls of make_plain().
+    mutable std::size_t opened_ = 0;  // The number of calls to make_plain().
 };
 
 }  // namespace assize::checkers::state

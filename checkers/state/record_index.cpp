@@ -11,7 +11,8 @@
 namespace assize::checkers::state {
 namespace {
 
-/// A send with more places than this is hopeless anyway; it must not cost the square of them.
+/// The maximum number of locations that are stored for one send. The limit prevents quadratic
+/// running time. A send with so many copies is clearly duplicated anyway.
 constexpr int kMaxPlaces = 32;
 
 }  // namespace
@@ -145,7 +146,7 @@ void RecordIndex::enter_final_reads() {
 
 void RecordIndex::enter_written() {
     const auto count = static_cast<std::uint32_t>(logs_.written().size());
-    // Those that survive have the last word on what is at an offset.
+    // Enter the surviving batches last, so that they overwrite other batches at the same offsets.
     for (std::uint32_t number = 0; number < count; ++number) {
         if (!logs_.written()[number].survives) enter_written(number);
     }
@@ -176,7 +177,8 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     const WrittenBatch& batch = logs_.written()[number];
     OffsetRow row = offsets_[batch.partition].get(offset);
     const bool read = row.fate == OffsetFate::kRead;
-    // A batch that was cut off uncommitted takes the place of no other record that was read there.
+    // A batch that was truncated before it was committed does not replace a different record that a
+    // consumer read at this offset.
     const bool is_other = row.seen != kNoEvent && send.known() && send != row.send;
     const bool was_committed = batch.committed != kNoEvent || batch.cut == kNoEvent;
     if (!is_other || batch.survives || was_committed) {
@@ -187,11 +189,13 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
         row.fate = batch.control ? OffsetFate::kControl : OffsetFate::kUnread;
     }
     offsets_[batch.partition].set(offset, row);
-    // If the send is unknown, the batch holds the record that was delivered from that offset.
+    // If the send is unknown, assume that the batch contains the record that was delivered from
+    // this offset.
     const SendRef whose = send.known() ? send : row.send;
     if (!whose.known() || batch.control) return;
     update_location(whose, batch.partition, offset, [&](RecordLocation& at) {
-        // A replaced leader may write the record at the same offset later.
+        // A former leader may write the record at the same offset after the new leader did. Ignore
+        // that write.
         const bool is_outdated = at.written != kNoNumber &&
                                  batch.leader_epoch < logs_.written()[at.written].leader_epoch &&
                                  !batch.survives;
@@ -227,8 +231,9 @@ void RecordIndex::enter_seen_fates(const CommittedRead& read) {
     });
 }
 
-/// Keeps the last committed record of each key: compaction may have deleted those before it, and
-/// those of aborted transactions. It deletes an expired tombstone after the earlier values.
+/// Marks the records that compaction may have deleted. Compaction keeps the last committed record
+/// of each key. It may delete earlier records of the key, and records of aborted transactions. It
+/// deletes an expired tombstone only after it has deleted the earlier values of the key.
 void RecordIndex::settle_compacted(std::uint32_t partition) {
     OffsetMap<OffsetRow>& rows = offsets_[partition];
     const auto key_of = [&](const OffsetRow& row) {
@@ -237,11 +242,12 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     const auto is_aborted = [&](const OffsetRow& row) {
         return fate_of(row) == TransactionFate::kAborted;
     };
-    // Records behind the end of the log were cut off, and not compacted.
+    // Records beyond the end of the log were removed by truncation, not by compaction.
     const ReadSpan* log = final_[partition];
     const auto is_behind = [&](std::int64_t offset) { return log && offset >= log->final_end; };
     std::map<std::uint32_t, std::int64_t> last;
-    std::set<std::uint32_t> with_value;  // Keys of which the final read has found a value so far.
+    // The keys for which the final read found a value at an earlier offset.
+    std::set<std::uint32_t> with_value;
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
         if (is_aborted(row) || is_behind(offset)) return;
         const bool is_committed =
@@ -266,8 +272,9 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     });
 }
 
-/// Marks the records that compaction deleted because of a committed batch that was lost afterwards:
-/// a later record of their key, the commit marker of that record, or their own abort marker.
+/// Marks the records that compaction deleted because of a committed batch that was lost afterwards.
+/// The lost batch can be a later record with the same key, the commit marker of that later record,
+/// or the abort marker of the deleted record.
 void RecordIndex::settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost) {
     std::set<std::uint32_t> replaced_keys;
     for (std::size_t number = logs_.written().size(); number-- > 0;) {
@@ -315,7 +322,8 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
             if (offset > next) holes_.push_back({partition, next, offset});
             next = offset + 1;
         }
-        // Nobody misses a deleted control record.
+        // A control record keeps its fate even if it was deleted, because consumers never receive
+        // it.
         if (row.fate == OffsetFate::kRead || row.fate == OffsetFate::kControl) return;
         const bool is_beyond = last && offset >= last->final_end && row.fate == OffsetFate::kUnread;
         if (!is_beyond && offset >= start) return;
@@ -337,7 +345,8 @@ void RecordIndex::settle_locations() {
         const WrittenBatch* batch =
             location.written == kNoNumber ? nullptr : &logs_.written()[location.written];
         const bool seen_by_all = batch && batch->committed != kNoEvent;
-        // If the batch was lost, compaction has removed the record that took its offset.
+        // If this batch was lost and another batch took its offset, compaction removed the other
+        // batch's record. The lost record must not count as deleted.
         const bool is_displaced =
             batch && !batch->survives && row->written != kNoNumber &&
             logs_.written()[row->written].survives &&
@@ -346,7 +355,8 @@ void RecordIndex::settle_locations() {
         location.deleted = row->fate == OffsetFate::kDeleted && !is_displaced &&
                            (location.delivered != kNoEvent || seen_by_all || location.told);
         location.survives = location.final_read != kNoEvent;
-        // A later topic of that name can have another record at the offset.
+        // The topic was deleted, and a new topic with the same name can have a different record at
+        // this offset.
         if (!sees_nodes_ && logs_.partitions()[location.partition].topic_deletion())
             location.deleted = !location.survives;
         if (!last || location.offset >= last->final_end) {

@@ -18,75 +18,92 @@
 
 namespace assize::checkers::state {
 
-/// An offset at which a send's record is or was, as far as anybody says so.
+/// An offset at which the record of a send is or was stored, according to any client or broker.
 struct RecordLocation {
     std::uint32_t partition;
-    std::uint32_t next = kNoNumber;  // The location of the same send that was found before.
+    std::uint32_t next = kNoNumber;  // The index of the previously found location of the same send.
     std::int64_t offset;
-    std::uint32_t written = kNoNumber;  // The last batch that a leader wrote there.
-    bool told = false;                  // The offset was reported to the application.
-    bool survives = false;              // The final read has it, or else the last leader's log.
-    bool deleted = false;  // By retention, compaction, DeleteRecords or deletion of the topic.
-    TransactionFate seen_fate = TransactionFate::kNone;  // By clients, if brokers gave no facts.
-    sim::EventId delivered = kNoEvent;                   // The first delivery.
-    sim::EventId final_read = kNoEvent;                  // The delivery to the final read.
+    std::uint32_t written = kNoNumber;  // The last batch that a leader wrote at this offset.
+    bool told = false;  // True if the producer reported this offset to the application.
+    /// True if the final read found the record. If the final read did not reach the offset, true if
+    /// the record is in the last leader's log.
+    bool survives = false;
+    /// True if retention, compaction, DeleteRecords or the deletion of the topic removed the
+    /// record.
+    bool deleted = false;
+    /// The outcome of the transaction as clients saw it. Used if the run has no events from
+    /// brokers.
+    TransactionFate seen_fate = TransactionFate::kNone;
+    sim::EventId delivered = kNoEvent;   // The first delivery to a reader.
+    sim::EventId final_read = kNoEvent;  // The delivery to the final read.
 
-    /// Returns true if the record that was read here came from an earlier batch, which was lost.
+    /// Returns true if the record was delivered from this offset before `batch` was written. The
+    /// delivered record then came from an earlier batch, which was lost.
     bool was_read_before(const WrittenBatch& batch) const {
         return delivered != kNoEvent && delivered < batch.written;
     }
 };
 
-/// What became of an offset.
+/// The state of an offset at the end of the run.
 enum class OffsetFate : std::uint8_t {
-    kRead,          // The final read was given its record.
-    kControl,       // It is a control record's.
-    kDeleted,       // Below the log start, or compacted: a later record has its key.
-    kUnread,        // It is in the log, and the final read passed it without giving it.
-    kNotCommitted,  // It is in the log, at or above what the final read could see.
-    kCut,           // What was there was cut off, and nothing was written in its place.
-    kHole,          // Nobody ever wrote anything there, and yet the log goes on behind it.
+    kRead,     // The final read received the record.
+    kControl,  // The offset contains a control record.
+    kDeleted,  // The record is below the log start offset, or compaction removed it.
+    kUnread,   // The record is in the log, but the final read skipped it.
+    /// The record is in the log, but beyond the last offset that the final read could see.
+    kNotCommitted,
+    kCut,   // The record was truncated, and no other record was written at the offset.
+    kHole,  // No record was ever written at the offset, although the log has later records.
 };
 ENUM_NAMES(OffsetFate);
 
 struct OffsetRow {
-    SendRef send;  // Whose record is there, or was there last; none if that is not known.
-    sim::EventId seen = kNoEvent;  // The first delivery of that.
+    /// The send whose record was most recently stored at this offset. Unset if the send is unknown.
+    SendRef send;
+    sim::EventId seen = kNoEvent;  // The first delivery of the record.
     std::uint32_t read_span = kNoNumber;
     std::uint32_t written = kNoNumber;
     OffsetFate fate = OffsetFate::kCut;
-    TransactionFate seen_fate = TransactionFate::kNone;  // As in RecordLocation.
-    bool is_expired_tombstone = false;  // Compaction may delete it, although no record replaces it.
-    bool compacted_before_loss = false;  // Compaction deleted it for a batch that was lost later.
-    bool compacted_elsewhere = false;    // A cleaner of some replica may have removed it.
-    bool aborted_before_loss = false;    // It had a committed abort marker, which was lost.
-    std::uint16_t unused = 0;            // Takes the place of padding.
+    TransactionFate seen_fate = TransactionFate::kNone;  // See RecordLocation::seen_fate.
+    /// True for an expired tombstone, which compaction may delete although no later record has its
+    /// key.
+    bool is_expired_tombstone = false;
+    /// True if compaction deleted the record because of a batch that was lost later.
+    bool compacted_before_loss = false;
+    /// True if the log cleaner of some replica may have removed the record.
+    bool compacted_elsewhere = false;
+    /// True if the record's transaction had a committed abort marker, and the marker was lost.
+    bool aborted_before_loss = false;
+    std::uint16_t unused = 0;  // Replaces padding, which PackedVector does not allow.
 
     void operator&() const = delete;
-    /// Returns true if a fetch may have left the record out, although the log has it at the end.
+    /// Returns true if a fetch may have omitted the record, although the record is in the log at
+    /// the end of the run.
     bool may_be_left_out(bool reads_committed) const {
         return compacted_elsewhere || (reads_committed && aborted_before_loss);
     }
 };
 
-/// Where a send ends. In exactly one of these.
+/// The final outcome of a send. Each send has exactly one outcome.
 enum class SendFate : std::uint8_t {
     kAtOneOffset,
-    kAtSeveral,     // A duplicate.
-    kDeleted,       // It was in a log, at one offset or more, and was deleted there.
-    kCut,           // It was in a log and was cut off, before anybody acknowledged it.
-    kLost,          // It was acknowledged, and is nowhere.
-    kNeverWritten,  // No log ever had it: its producer says so, or no leader wrote such a batch.
-    kOpen,          // The trace does not show it.
+    kAtSeveral,  // The record is duplicated.
+    kDeleted,    // The record was stored at one or more offsets, and was then deleted.
+    kCut,        // The record was written to a log, but was truncated and never acknowledged.
+    kLost,       // The record was acknowledged, but is not in any log.
+    /// The record never reached a log. The producer reported a definite failure, or no leader wrote
+    /// the batch.
+    kNeverWritten,
+    kOpen,  // The trace does not show the outcome.
 };
 std::string_view to_string(SendFate fate);
 
 struct SendRow {
     SendFate fate;
-    std::string_view because;  // In words, for kNeverWritten and kOpen.
+    std::string_view because;  // An explanation for users. Set only for kNeverWritten and kOpen.
 };
 
-/// Two readers were given different records of one offset.
+/// A case in which two readers received different records from the same offset.
 struct Disagreement {
     std::uint32_t partition;
     std::int64_t offset;
@@ -98,20 +115,24 @@ struct Disagreement {
     std::uint32_t other_read_span;
 };
 
-/// The ledger at the end of a run, added up: every offset of every partition and every send, once.
+/// An index that is built from the ledger at the end of a run. It shows what happened to each
+/// offset of each partition, and to each send.
 class RecordIndex {
 public:
     struct Compaction {
-        std::vector<bool> partitions;  // True if records give way to later ones of the same key.
+        /// For each partition, true if the partition may be compacted.
+        std::vector<bool> partitions;
         std::set<SendRef> expired_tombstones = {};
     };
 
-    /// Requires: sends, logs and read spans outlive this, and see no more facts. `read` is null if
-    /// brokers gave facts.
+    /// `read` is null if the run has events from brokers.
+    /// Requires: `sends`, `logs` and `read_spans` must outlive this object, and must not receive
+    /// any more events.
     RecordIndex(Compaction compaction, const Sends& sends, const Logs& logs,
                 const ReadSpans& read_spans, const CommittedRead* read);
 
-    /// Returns the outcome of the transaction of a RecordLocation or an OffsetRow.
+    /// Returns the outcome of the transaction that wrote the record at `place`. `place` is a
+    /// RecordLocation or an OffsetRow.
     template <class Place>
     TransactionFate fate_of(const Place& place) const {
         if (place.written == kNoNumber) return place.seen_fate;
@@ -127,25 +148,26 @@ public:
             at = location.next;
         }
     }
-    /// In order of partition and offset.
+    /// Returns the locations of a send, sorted by partition and offset.
     std::vector<RecordLocation> locations_of(SendRef send) const;
-    /// Returns true if a send was acknowledged and its record is in no log, although nothing
-    /// deleted it: it was cut off, or never written, which takes acks=0.
+    /// Returns true if a send was acknowledged, but its record is not in any log and was not
+    /// deleted. Either the record was truncated, or it was never written, which is possible with
+    /// acks=0.
     bool is_lost(SendRef send) const;
-    /// Returns true if the record of a send is at several offsets, or was delivered from several
-    /// before all of them were deleted.
+    /// Returns true if the record of a send is stored at several offsets. Also returns true if the
+    /// record was delivered from several offsets before all copies were deleted.
     bool is_duplicated(SendRef send) const;
 
     const OffsetMap<OffsetRow>& offsets(std::uint32_t partition) const {
         CHECKER_ASSERT(partition < offsets_.size(), "only a known partition has offsets");
         return offsets_[partition];
     }
-    /// Returns the last read of all that a partition holds. Null if there was none.
+    /// Returns the final read of a partition, or null if the partition had no final read.
     const ReadSpan* final_read(std::uint32_t partition) const { return final_[partition]; }
     std::uint32_t partitions() const { return static_cast<std::uint32_t>(offsets_.size()); }
 
     static constexpr std::size_t kMaxKept = 100;
-    /// The first of them, in the order in which read spans began.
+    /// Returns the first kMaxKept disagreements, in the order in which their read spans started.
     const std::vector<Disagreement>& disagreements() const { return disagreements_; }
     std::int64_t disagreement_count() const { return disagreement_count_; }
 
@@ -163,7 +185,7 @@ private:
             "only a known send has locations");
         return base_[send.producer] + send.number;
     }
-    /// Calls edit(RecordLocation&) for the location of a send, which is added if it is new.
+    /// Calls edit(RecordLocation&) on a location of a send. Adds the location first if it is new.
     template <class Edit>
     void update_location(SendRef send, std::uint32_t partition, std::int64_t offset, Edit edit);
     void number_sends();
@@ -186,14 +208,17 @@ private:
     const Sends& sends_;
     const Logs& logs_;
     const ReadSpans& read_spans_;
-    std::vector<std::size_t> base_;  // By producer: the index of its first send.
-    /// By index_of(): the latest location of each send, or one without a partition. Earlier ones
-    /// follow. The records of one partition may be far apart here.
+    std::vector<std::size_t> base_;  // For each producer, the index of its first send.
+    /// The latest location of each send, at the position index_of(send). If a send has no location,
+    /// its entry has no partition. Earlier locations are stored after the entries of all sends. The
+    /// records of one partition may be far apart in this vector.
     PackedVector<RecordLocation> locations_ = PackedVector<RecordLocation>(32);
     std::vector<OffsetMap<OffsetRow>> offsets_;
-    std::vector<const ReadSpan*> final_;      // By partition.
-    std::vector<std::int64_t> unattributed_;  // By partition: records that nobody knows.
-    std::vector<bool> itemises_;              // By producer: says what is in its batches.
+    std::vector<const ReadSpan*> final_;  // The final read of each partition.
+    /// For each partition, the number of records whose send is unknown.
+    std::vector<std::int64_t> unattributed_;
+    /// For each producer, true if its events list the sends in each batch.
+    std::vector<bool> itemises_;
     std::vector<Disagreement> disagreements_;
     std::int64_t disagreement_count_ = 0;
     std::vector<Hole> holes_;

@@ -7,9 +7,9 @@
 namespace assize::checkers::state {
 namespace {
 
-/// Returns the record that a successful request was answered for, or null. Several requests may
-/// have the same offset. A coordinator commits their records in order, so only the first one that
-/// is not acknowledged yet is sure to be committed.
+/// Returns the record that a successful response acknowledges, or null. Several requests may have
+/// the same offset. A coordinator commits their records in order, so only the first unacknowledged
+/// record is certain to be committed.
 CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
     CommittedOffset* found = nullptr;
     for (auto it = written.rbegin(); it != written.rend(); ++it) {
@@ -37,7 +37,7 @@ const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& off
     for (const CommitRequest& request : requests) {
         if (request.began > offset.written) break;
         if (request.offset != offset.offset || request.refused()) continue;
-        // A former owner may commit the same offset, in vain.
+        // A former owner of the partition may try to commit the same offset without success.
         const bool is_surer = found && found->generation == offset.generation;
         if (!is_surer || request.generation == offset.generation) found = &request;
     }
@@ -113,7 +113,7 @@ void Commits::on(const model::TransactionOffsetSent& fact, const sim::Event& eve
     if (transaction == kNoNumber) return;
     OfPartition& commits = of(fact.group, fact.partition);
     in_transaction_[transaction].push_back({&commits, commits.requests.size()});
-    // Commits of the consumer itself count from 1.
+    // The number is negative because the consumer's own commits are numbered from 1.
     commits.requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
                                 .incarnation = event.emitter->incarnation.value(),
                                 .number = -fact.transaction,
@@ -152,7 +152,7 @@ void Commits::on(const model::OffsetPending& fact, const sim::Event& event) {
                     .written = event.id}});
 }
 
-/// Returns the latest request of that producer for that offset.
+/// Returns the latest request that has the producer id and the offset of the event.
 std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
                                                        const model::OffsetPending& fact) const {
     constexpr std::size_t kMaxPendingCommits = 100;  // Requests of other members come in between.
@@ -174,7 +174,7 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
         return is_truncated(fact.group, each.offset.coordinator_epoch, each.offset.written_at) ||
                is_displaced(each.offset, fact);
     });
-    // A marker decides only the offsets below it.
+    // A marker commits or aborts only the records that precede it in the log.
     const auto is_later = [&](const Pending& each) {
         return each.offset.written_at > fact.written_at;
     };
@@ -185,7 +185,7 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
                 fact.commit ? TransactionFate::kCommitted : TransactionFate::kAborted;
         }
         std::vector<CommittedOffset>& written = each.commits->written;
-        // An offset that was committed since then stays.
+        // The transaction's offset does not replace an offset that was committed after it.
         const bool is_replaced =
             !written.empty() && written.back().coordinator_epoch == each.offset.coordinator_epoch &&
             written.back().written_at > each.offset.written_at;

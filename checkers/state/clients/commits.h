@@ -18,8 +18,9 @@
 
 namespace assize::checkers::state {
 
-/// The offsets that consumer groups committed: as consumers asked and were answered, and as
-/// coordinators wrote them. Offsets in a transaction count as written when it is committed.
+/// The offsets that consumer groups committed. The class stores the consumers' requests and
+/// responses, and the records that coordinators wrote. An offset in a transaction counts as written
+/// when the transaction commits.
 class Commits {
 public:
     /// Commits of one group and partition. Successive topics with the same name share them.
@@ -27,15 +28,17 @@ public:
         std::vector<CommitRequest> requests = {};   // In the order in which they began.
         std::vector<CommittedOffset> written = {};  // In the order in which they were written.
 
-        /// Returns the last offset that was written before an event and is not void then, or null.
+        /// Returns the last offset that was written before `event`, or null. Skips offsets that
+        /// were truncated before `event` and never acknowledged.
         const CommittedOffset* in_force_at(sim::EventId event) const;
         /// Returns the request that an offset was written for, or null if it is unknown.
         const CommitRequest* request_of(const CommittedOffset& offset) const;
-        /// Returns true if the same consumer asked for this offset before the other request.
+        /// Returns true if the consumer requested `offset` before it sent `other`, but the
+        /// coordinator wrote `offset` only after `other` was sent.
         bool is_overtaken(const CommittedOffset& offset, const CommitRequest* other) const;
     };
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     Commits(const sim::Trace& trace, Names& partitions, Names& words, Names& groups, Names& readers,
             const Transactions& transactions)
         : trace_(trace),
@@ -45,11 +48,13 @@ public:
           readers_(readers),
           transactions_(transactions) {}
 
-    /// Returns the epoch of the record at an offset, in the log of the leader of `leader_epoch` of
-    /// a partition, "__consumer_offsets-12". None if it is unknown.
+    /// A function that returns the epoch of the record at `offset` in a partition such as
+    /// "__consumer_offsets-12". It reads the log of the broker that led in `leader_epoch`. It
+    /// returns std::nullopt if the epoch is unknown.
     using EpochLookup = std::function<std::optional<std::int32_t>(
         std::string_view partition, std::int32_t leader_epoch, std::int64_t offset)>;
-    /// Without it only the ends of logs show that a record of a coordinator was truncated.
+    /// Sets the function that finds the epoch of a record. Without this function, truncated records
+    /// are detected only from the log end offsets that coordinators loaded.
     void set_epoch_lookup(EpochLookup lookup) { epoch_in_log_ = std::move(lookup); }
 
     void on(const model::OffsetCommitBegan& fact, const sim::Event& event);
@@ -63,9 +68,11 @@ public:
     void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::PartitionChanged& fact, const sim::Event& event);
 
-    /// Returns what is known of a partition by any of its numbers. Nothing: an empty entry.
+    /// Returns the commits of a group for a partition, or an empty entry if there are no commits.
+    /// Partitions with the same name share one entry.
     const OfPartition& find(std::uint32_t group, std::uint32_t partition) const;
-    /// Calls visit(group, partition, what is known of it), in the order of their numbers.
+    /// Calls visit(group, partition, commits) for each entry, ordered by group and partition
+    /// number.
     template <class Visit>
     void for_each(Visit visit) const {
         for (const auto& [key, commits] : all_) visit(key.first, key.second, commits);
@@ -89,7 +96,8 @@ private:
     /// Returns true if a later coordinator of the group loaded a log without this record.
     bool is_truncated(std::string_view group, std::int32_t coordinator_epoch,
                       std::int64_t written_at) const;
-    /// Returns true if the log with the marker has a record of an earlier epoch in its place.
+    /// Returns true if the log that contains `marker` has a record of an earlier epoch at the
+    /// position where `offset` was written.
     bool is_displaced(const CommittedOffset& offset,
                       const model::PendingOffsetsDecided& marker) const;
     OfPartition& of(std::string_view group, std::string_view partition);
@@ -107,7 +115,8 @@ private:
     /// The ends of the logs that coordinators loaded, by partition and coordinator epoch.
     std::map<std::string, std::map<std::int32_t, std::int64_t>> loaded_ends_;
     std::map<std::pair<std::uint32_t, std::uint32_t>, OfPartition> all_;  // By group and partition.
-    std::map<std::uint32_t, std::vector<RequestRef>> in_transaction_;     // Until it has ended.
+    /// The requests of each transaction whose outcome is not known yet.
+    std::map<std::uint32_t, std::vector<RequestRef>> in_transaction_;
     std::map<std::pair<std::uint32_t, std::int64_t>, std::vector<Pending>>
         pending_;  // By group and producer id.
 };

@@ -10,21 +10,23 @@
 
 namespace assize::checkers::state {
 
-/// The outcomes of transactions as clients show them, for runs without facts of brokers.
+/// Infers the outcomes of transactions from what clients saw, for runs without broker events.
 ///
-/// A record is committed if the final read with read_committed got it, and aborted if that passed
-/// it. If it was deleted, or lies behind an open transaction, the other records of its transaction
-/// and the answer to its producer decide.
+/// A record is committed if the final read with read_committed returned it. A record is aborted if
+/// that read skipped it. The read cannot show the outcome of a record that was deleted or that
+/// follows an open transaction. In this case, the outcome is inferred from the response to the
+/// producer and from the other records of the transaction.
 class CommittedRead {
 public:
-    /// `is_complete`: the reader came to the end of all partitions.
-    /// Requires: the arguments outlive this object, and see no more facts.
+    /// `is_complete` is true if the reader reached the end of all partitions.
+    /// Requires: The arguments must outlive this object and must not receive more events.
     CommittedRead(const Sends& sends, const Transactions& transactions, const ReadSpans& read_spans,
                   std::uint32_t partitions, bool is_complete);
 
-    /// Returns the first offset that the reader did not pass, or the largest number.
+    /// Returns the offset at which the reader stopped, or INT64_MAX if it read the whole partition.
     std::int64_t stable_end(std::uint32_t partition) const { return partitions_[partition].end; }
-    /// `is_kept`: the record is still in the log, and compaction cannot remove it.
+    /// Returns the outcome of a record's transaction. `is_kept` is true if the record is still in
+    /// the log and compaction cannot remove it.
     TransactionFate fate_of(SendRef send, std::uint32_t partition, std::int64_t offset,
                             bool is_kept) const;
 
@@ -38,7 +40,8 @@ private:
     const Sends& sends_;
     const Transactions& transactions_;
     std::vector<Partition> partitions_;
-    std::vector<bool> is_visible_;  // By transaction: the reader got one of its records.
+    /// For each transaction, true if the reader received one of its records.
+    std::vector<bool> is_visible_;
 };
 
 }  // namespace assize::checkers::state

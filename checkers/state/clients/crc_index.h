@@ -9,11 +9,13 @@
 
 namespace assize::checkers::state {
 
-/// Finds the batches of a producer by partition and checksum: those that are alike form a list,
-/// the youngest first (SentBatch::alike). Open addressing: 8 bytes a batch.
+/// A hash table that finds sent batches by partition and checksum. Batches with the same key form a
+/// list, newest first, that is linked by SentBatch::alike. The table uses open addressing and needs
+/// 8 bytes per batch.
 class CrcIndex {
 public:
-    /// Requires: the batch is the last of `batches`, and in no list yet.
+    /// Adds the last element of `batches` to the index.
+    /// Requires: This batch must not be in the index yet.
     void add(std::vector<SentBatch>& batches) {
         CHECKER_ASSERT(!batches.empty() && batches.back().alike == kNoNumber,
                        "a batch is added once");

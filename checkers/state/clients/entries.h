@@ -12,9 +12,11 @@
 
 namespace assize::checkers::state {
 
-// The entries of the ledger hold numbers only, since a run may have millions of them. A text is its
-// number in Names, or kNoNumber; an event is its id, or kNoEvent. Those that exist for each record
-// are kept in a PackedVector, which returns copies. They have no padding, and no address to keep.
+// A run may have millions of the entries below, so the entries hold only numbers. A string is
+// stored as its number in Names, or kNoNumber. An event is stored as its id, or kNoEvent.
+//
+// Entries that exist once per record are kept in a PackedVector, which returns copies. These
+// entries have no padding, and their address cannot be taken.
 
 inline constexpr sim::EventId kNoEvent{0};
 inline constexpr std::int64_t kNoOffset = -1;
@@ -28,23 +30,27 @@ struct SendRef {
     auto operator<=>(const SendRef&) const = default;
 };
 
-/// A record that a user gave to its producer.
+/// A record that an application passed to its producer.
 struct Send {
     sim::EventId invoked = kNoEvent;
     sim::EventId ended = kNoEvent;
-    std::int64_t offset = kNoOffset;      // As reported to the application.
-    std::uint32_t partition = kNoNumber;  // Requested, chosen, or reported.
+    std::int64_t offset = kNoOffset;  // The offset that was reported to the application.
+    /// The partition that the application requested, or that the producer chose or reported.
+    std::uint32_t partition = kNoNumber;
     std::uint32_t topic = kNoNumber;
     std::uint32_t key = kNoNumber;
     std::uint32_t error = kNoNumber;  // Kafka's name of the error.
-    std::uint32_t batch = kNoNumber;  // The last one, if a batch was split.
+    /// The batch that carried the record. After a split, this is the newest batch.
+    std::uint32_t batch = kNoNumber;
     std::uint32_t index_in_batch = 0;
     std::uint32_t incarnation = 0;  // The incarnation of the producer's process.
     /// The first send of this record, if the application sent it again after a failure.
     std::uint32_t repeats = kNoNumber;
-    std::uint32_t transaction = kNoNumber;  // In Transactions; none: it is in no transaction.
+    /// An index into Transactions, or kNoNumber if the send is not transactional.
+    std::uint32_t transaction = kNoNumber;
     bool has_ended = false;
-    model::SendOutcome told = model::SendOutcome::kInfo;  // If it has ended.
+    /// The result that the application received. Valid only if `has_ended` is true.
+    model::SendOutcome told = model::SendOutcome::kInfo;
     std::int8_t acks = 0;
     bool partition_asked = false;
 
@@ -54,7 +60,7 @@ struct Send {
     bool failed() const { return told == model::SendOutcome::kFail; }
 };
 
-/// Sends of one producer [begin, end) that follow each other in a batch.
+/// A range [begin, end) of one producer's sends that are adjacent in a batch.
 struct SendRun {
     std::uint32_t begin;
     std::uint32_t end;
@@ -63,45 +69,49 @@ struct SendRun {
 /// A batch that a producer sent, in one attempt or more.
 struct SentBatch {
     std::uint32_t producer;
-    std::uint32_t partition;  // The first number of its name: Names::first_of().
+    /// The first number that the partition's name had. See Names::first_of().
+    std::uint32_t partition;
     std::uint32_t crc;
     std::uint32_t records;
-    std::uint32_t first_run = 0;  // In Sends: the runs of sends in the batch, if known.
+    /// The index in Sends of the batch's first SendRun, if its sends are known.
+    std::uint32_t first_run = 0;
     std::uint32_t run_count = 0;
     std::uint32_t attempts = 0;
     std::uint32_t appends = 0;              // The number of times that a leader wrote it.
-    std::uint32_t last_append = kNoNumber;  // In Sends.
-    std::uint32_t alike = kNoNumber;        // An older batch of the same partition and checksum.
+    std::uint32_t last_append = kNoNumber;  // The index in Sends of the batch's latest append.
+    std::uint32_t alike = kNoNumber;        // An older batch with the same partition and checksum.
     std::uint32_t retry_error = kNoNumber;  // The error of the first attempt that was retried.
-    std::int32_t broker = -1;               // The receiver of the first attempt.
-    std::int32_t last_broker = -1;          // The receiver of the last one.
+    std::int32_t broker = -1;               // The broker that the first attempt was sent to.
+    std::int32_t last_broker = -1;          // The broker that the last attempt was sent to.
     std::int64_t base_offset = kNoOffset;
-    std::int64_t producer_id = -1;  // These three as in the last attempt; -1 without idempotence.
+    /// The producer id, epoch and base sequence of the last attempt. They are -1 without
+    /// idempotence.
+    std::int64_t producer_id = -1;
     std::int64_t producer_epoch = -1;
     std::int64_t base_sequence = -1;
     sim::EventId first_sent = kNoEvent;
     sim::EventId last_sent = kNoEvent;
-    sim::EventId retried = kNoEvent;  // The first time.
-    sim::EventId ended = kNoEvent;    // Acknowledged, failed or split.
+    sim::EventId retried = kNoEvent;  // The first retry.
+    sim::EventId ended = kNoEvent;    // The event that acknowledged, failed or split the batch.
     std::optional<sim::Instant> in_flight_since = std::nullopt;
-    /// The time for which its last request had no answer, if it has failed.
+    /// If the batch failed, how long its last request had been waiting for a response.
     sim::Duration waited = sim::Duration::zero();
 };
 
-/// An attempt that failed with OUT_OF_ORDER_SEQUENCE_NUMBER, and was repeated.
+/// An attempt that failed with OUT_OF_ORDER_SEQUENCE_NUMBER and was retried.
 struct OutOfOrder {
-    std::uint32_t batch;  // The SentBatch.
+    std::uint32_t batch;  // The index of the SentBatch.
     std::int32_t broker;
     sim::EventId event;
 };
 
-/// The part that a batch has in a transaction.
+/// The role of a batch in a transaction.
 enum class TransactionPart : std::uint8_t { kNone, kRecords, kCommitMarker, kAbortMarker };
 
-/// The outcome of the transaction that a record is in, by the markers in the log of the record.
+/// The outcome of a record's transaction, according to the markers in the record's log.
 enum class TransactionFate : std::uint8_t {
     kNone,  // The record is in no transaction.
-    kOpen,  // There is no marker behind it.
+    kOpen,  // No marker follows the record.
     kCommitted,
     kAborted,
 };
@@ -117,14 +127,17 @@ struct WrittenBatch {
     std::uint32_t sent = kNoNumber;  // The SentBatch, or kNoNumber if it is unknown.
     std::int32_t broker;
     sim::EventId written = kNoEvent;
-    sim::EventId committed = kNoEvent;  // A leader's high watermark passed it.
-    sim::EventId cut = kNoEvent;        // The last time that a replica dropped it.
+    /// The event in which a leader's high watermark passed the batch.
+    sim::EventId committed = kNoEvent;
+    /// The last event in which a replica removed the batch by truncation.
+    sim::EventId cut = kNoEvent;
     bool control = false;
     bool by_client = false;
-    bool survives = false;  // In the log of the last leader, at the end.
+    bool survives = false;  // True if the batch is in the last leader's log at the end of the run.
     TransactionPart part = TransactionPart::kNone;
     std::int16_t producer_epoch = -1;
-    std::uint32_t closed_by = kNoNumber;  // The marker of its transaction, if it survives.
+    /// The marker that ends the batch's transaction. Set only if the batch survives.
+    std::uint32_t closed_by = kNoNumber;
     std::int64_t producer_id = -1;
     std::int64_t base_sequence = -1;
 
@@ -132,17 +145,18 @@ struct WrittenBatch {
     bool is_marker() const {
         return part == TransactionPart::kCommitMarker || part == TransactionPart::kAbortMarker;
     }
-    /// Returns true if both have the same partition and producer id, and so the same sequence.
+    /// Returns true if both batches have the same partition and producer id. Such batches share one
+    /// series of sequence numbers.
     bool shares_sequence_with(const WrittenBatch& other) const {
         return partition == other.partition && producer_id == other.producer_id;
     }
 };
 
-/// A record that a reader was given.
+/// A record that a reader received.
 struct Delivery {
     std::int64_t offset;
     sim::EventId event;
-    SendRef send;  // None: nobody sent such a value.
+    SendRef send;  // Unknown if no producer sent this value.
 
     void operator&() const = delete;
 };
@@ -151,50 +165,55 @@ struct Delivery {
 struct Processing {
     std::int64_t offset;
     sim::EventId event;
-    SendRef send;  // None: nobody sent such a value.
+    SendRef send;  // Unknown if no producer sent this value.
 
     void operator&() const = delete;
 };
 
-/// A record that the application of a pipeline made out of one that it had read.
+/// An output record that a pipeline application computed from an input record.
 struct Transformation {
-    std::int64_t offset;  // Of the input.
+    std::int64_t offset;  // The offset of the input record.
     sim::EventId event;
-    SendRef input;         // None: nobody sent such a value.
-    std::uint32_t output;  // The number of the send of the same process that has the result.
-    std::uint32_t count;   // As the result says: of the inputs folded into it ...
-    std::uint64_t fold;    // ... and their fold.
+    SendRef input;  // Unknown if no producer sent the input value.
+    /// The number of the send that carries the output. The same process made this send.
+    std::uint32_t output;
+    std::uint32_t count;  // The number of inputs that the output claims to include.
+    std::uint64_t fold;   // The hash of these inputs, as stated in the output. See Fold.
 };
 
-/// The reason why a read span is over.
+/// The reason why a read span ended.
 enum class ReadSpanEnd : std::uint8_t {
-    kNone,      // It is not.
-    kAssigned,  // The reader was assigned the partition anew.
+    kNone,      // The span has not ended.
+    kAssigned,  // The partition was assigned to the reader again.
     kRevoked,   // The consumer gave the partition back to its group.
-    kLost,      // The group had taken it away before the consumer knew.
-    kStopped,   // The process ended in order.
+    kLost,      // The group took the partition away before the consumer noticed.
+    kStopped,   // The process shut down normally.
     kDied,      // The process crashed, or its host lost power.
 };
 
-/// The records that one reader received from one partition, from one assignment to the next. For a
-/// consumer in a group: from the assignment of the partition to its revocation.
+/// The records that one reader received from one partition between two assignments. For a consumer
+/// in a group, the span lasts from the assignment of the partition to its revocation.
 struct ReadSpan {
     std::uint32_t reader;
     std::uint32_t partition;
     std::uint32_t incarnation;
     sim::EventId assigned = kNoEvent;
-    std::int64_t from = kNoOffset;  // None: by auto.offset.reset.
+    /// The start offset, or kNoOffset if auto.offset.reset determines the start.
+    std::int64_t from = kNoOffset;
     PackedVector<Delivery> deliveries = {};
 
-    // The part of a consumer in a group.
+    // The next six fields are used only for a consumer in a group.
     std::uint32_t group = kNoNumber;
     std::int32_t generation = -1;
-    PackedVector<Processing> processed = {};       // Also after the read span was over.
-    std::vector<Transformation> transformed = {};  // The same of a pipeline.
-    std::uint32_t before = kNoNumber;              // The reader's last read span of this partition.
-    std::size_t processed_next = 0;                // Index of the delivery that comes next.
+    /// The processed records, including records that were processed after the span ended.
+    PackedVector<Processing> processed = {};
+    /// Like `processed`, but for a pipeline application.
+    std::vector<Transformation> transformed = {};
+    std::uint32_t before = kNoNumber;  // The reader's previous span of this partition.
+    /// The index of the delivery that is expected to be processed next.
+    std::size_t processed_next = 0;
 
-    /// Its position was set anew, before the delivery of that index.
+    /// A change of the reader's position. It happened just before the delivery number `index`.
     struct Turn {
         std::size_t index;
         sim::EventId event;
@@ -213,7 +232,7 @@ struct ReadSpan {
 
     bool is_final() const { return final_read != kNoEvent; }
     bool is_of_group() const { return group != kNoNumber; }
-    /// Returns the event with which the reader passed an offset, or kNoEvent.
+    /// Returns the event that first delivered a record above `offset`, or kNoEvent.
     sim::EventId first_delivery_above(std::int64_t offset) const {
         for (const Delivery& delivery : deliveries) {
             if (delivery.offset > offset) return delivery.event;
@@ -222,21 +241,23 @@ struct ReadSpan {
     }
 };
 
-/// The request of a consumer, or of a producer in a transaction, to commit the offset of one
-/// partition.
+/// A request to commit the offset of one partition. The sender is a consumer or a transactional
+/// producer.
 struct CommitRequest {
     std::uint32_t reader;
     std::uint32_t incarnation;
-    std::int64_t number;  // Which of the commits in that incarnation.
+    std::int64_t number;  // Identifies the commit within the incarnation of the process.
     std::int64_t offset;
-    std::int32_t generation = -1;  // That its consumer knew; -1 in a transaction.
+    std::int32_t generation = -1;  // The generation that the consumer knew, or -1 in a transaction.
     sim::EventId began;
     sim::Instant began_at = sim::Instant::origin();
     sim::EventId ended = kNoEvent;
     std::optional<model::CommitOutcome> outcome = std::nullopt;
     std::uint32_t error = kNoNumber;
-    std::uint32_t transaction = kNoNumber;  // In Transactions; none: it is in no transaction.
-    /// The outcome at the coordinator of the group, if it is in a transaction and arrived there.
+    /// An index into Transactions, or kNoNumber if the request is not transactional.
+    std::uint32_t transaction = kNoNumber;
+    /// The outcome of the transaction at the group coordinator. It is kNone if the request is not
+    /// transactional or did not reach the coordinator.
     TransactionFate fate = TransactionFate::kNone;
 
     bool ok() const { return outcome == model::CommitOutcome::kOk; }
@@ -246,34 +267,35 @@ struct CommitRequest {
 /// An offset that a coordinator wrote to __consumer_offsets.
 struct CommittedOffset {
     std::int64_t offset;
-    std::int32_t generation;  // -1: it was committed from outside of the group.
+    std::int32_t generation;  // -1 if the offset was committed from outside the group.
     std::int32_t coordinator_epoch;
     std::int64_t written_at;
     sim::EventId written;
-    sim::EventId acknowledged = kNoEvent;  // Its consumer got the response.
-    sim::EventId removed = kNoEvent;       // It expired, or was deleted.
+    sim::EventId acknowledged = kNoEvent;  // The event in which the consumer received the response.
+    sim::EventId removed = kNoEvent;       // The event in which the offset expired or was deleted.
     model::OffsetRemoval removal = model::OffsetRemoval::kExpired;
-    sim::EventId truncated = kNoEvent;  // A later coordinator loaded a log without it.
+    /// The event in which a later coordinator loaded a log that is missing this record.
+    sim::EventId truncated = kNoEvent;
 
-    /// Returns true if it was truncated before the event, and was promised to nobody.
+    /// Returns true if the record was truncated before `event` and was never acknowledged.
     bool is_void_at(sim::EventId event) const {
         return acknowledged == kNoEvent && truncated != kNoEvent && truncated < event;
     }
 };
 
-/// A record that a reader should never have been given.
+/// A record that a reader should never have received.
 struct Phantom {
     enum class Kind : std::uint8_t {
-        kNeverSent,       // Nobody had sent such a value, or not yet.
-        kOtherKey,        // It was sent with another key.
-        kOtherPartition,  // It was sent to another partition.
+        kNeverSent,       // No producer had sent this value at the time of the delivery.
+        kOtherKey,        // The record was sent with another key.
+        kOtherPartition,  // The record was sent to another partition.
     };
     Kind kind;
     std::uint32_t reader;
     std::uint32_t partition;
     std::int64_t offset;
     sim::EventId event;
-    SendRef send;  // When there is such a send.
+    SendRef send;  // The send with this value, if it exists.
     std::string value;
     std::optional<std::string> key;
 };

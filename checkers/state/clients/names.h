@@ -12,10 +12,10 @@
 
 namespace assize::checkers::state {
 
-/// The number of a text, send or batch that does not exist.
+/// The number that stands for a missing string, send or batch.
 inline constexpr std::uint32_t kNoNumber = 0xffffffff;
 
-/// Texts that recur, numbered from 0 in the order in which they are met.
+/// A table that gives each distinct string a number, starting at 0, in order of first use.
 class Names {
 public:
     std::uint32_t of(std::string_view text) {
@@ -27,8 +27,8 @@ public:
         numbers_.emplace(text, number);
         return number;
     }
-    /// Gives a text a new number, for another object of the same name. of() and find() return it
-    /// from now on.
+    /// Gives a known string a new number, which stands for a new object with the same name. From
+    /// now on, of() and find() return the new number.
     std::uint32_t renew(std::uint32_t known) {
         const auto number = static_cast<std::uint32_t>(texts_.size());
         std::string text = texts_[known];
@@ -38,7 +38,7 @@ public:
         has_renewed_ = true;
         return number;
     }
-    /// Returns the first number of the text that has this number.
+    /// Returns the number that a string had before any call of renew().
     std::uint32_t first_of(std::uint32_t number) const {
         CHECKER_ASSERT(number < first_.size(), "a number has a text");
         return first_[number];
@@ -57,7 +57,7 @@ public:
 
 private:
     std::vector<std::string> texts_;
-    std::vector<std::uint32_t> first_;  // By number.
+    std::vector<std::uint32_t> first_;  // The result of first_of() for each number.
     bool has_renewed_ = false;
     std::map<std::string, std::uint32_t, std::less<>> numbers_;
 };

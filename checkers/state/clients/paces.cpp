@@ -4,7 +4,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// Makes a string of the name only if it is new.
+/// Returns the entry for `name`, adding it if necessary. Copies the name only for a new entry.
 template <class Map>
 typename Map::mapped_type& entry_named(Map& map, std::string_view name) {
     const auto found = map.find(name);

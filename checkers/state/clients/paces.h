@@ -13,31 +13,33 @@
 
 namespace assize::checkers {
 
-/// The rates at which topics are written, and at which members of groups process new records. A
-/// record is new if its group has processed none at its offset or above.
+/// Measures how fast records are sent to topics and how fast group members process new records. A
+/// record is new if its offset is higher than all offsets that the group has processed in the
+/// partition.
 class Paces {
 public:
     using Events = EventOf<model::SendInvoked, model::RecordProcessed, model::RecordTransformed,
                            model::PhaseBegan>;
 
-    /// A number of records, and the times of the first and the last.
+    /// A count of records, with the times of the first and the last record.
     struct Pace {
         std::int64_t records = 0;
         sim::Instant first = sim::Instant::origin();
         sim::Instant last = sim::Instant::origin();
 
         void add(sim::Instant at, std::int64_t count);
-        /// Returns the mean time between two records. None if there are too few.
+        /// Returns the mean time between two records, or std::nullopt if there are too few records.
         std::optional<sim::Duration> interval() const;
     };
 
-    /// Requires: the trace outlives this.
+    /// Requires: The trace must outlive this object.
     explicit Paces(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
 
     Pace of_topic(std::string_view topic) const { return pace_in(topics_, topic); }
-    /// Counts from the begin of the final check on, but `last` may be earlier.
+    /// Returns the pace of a group member. The count restarts when the final check starts, but
+    /// `last` may still hold an earlier time.
     Pace of_member(std::string_view process) const { return pace_in(members_, process); }
 
 private:

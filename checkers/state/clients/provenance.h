@@ -7,23 +7,24 @@
 
 namespace assize::checkers::state {
 
-/// The origin of a result of a pipeline, as the result states it: "orders-0@5/3/<fold>". The fold
-/// depends on all inputs of the key up to this one, and on their order.
+/// The origin that a pipeline writes into each output record, such as "orders-0@5/3/<fold>". The
+/// fold is a hash of all inputs with the same key so far. It also depends on the order of these
+/// inputs.
 struct Provenance {
-    std::string_view partition;  // Of the input.
+    std::string_view partition;  // The partition of the input record.
     std::int64_t offset;
-    std::uint32_t count;  // Of the inputs that were folded, this one included.
+    std::uint32_t count;  // The number of inputs in the fold, including the current input.
     std::uint64_t fold;
 
-    /// Returns none if the text states no origin.
+    /// Returns std::nullopt if the text is not a valid origin.
     static std::optional<Provenance> parse(std::string_view text);
 };
 
-/// The fold of the inputs of one key.
+/// A running hash of the input records that have the same key.
 class Fold {
 public:
-    /// Takes one more input: FNV-1a over the last fold in 16 hexadecimal digits, if there was an
-    /// input before, and the value of this one.
+    /// Adds an input. The new hash is the FNV-1a hash of the previous hash, written as 16
+    /// hexadecimal digits, followed by `value`. For the first input, only `value` is hashed.
     void add(std::string_view value);
     std::uint32_t count() const { return count_; }
     std::uint64_t value() const { return value_; }
@@ -33,7 +34,7 @@ private:
     std::uint64_t value_ = 0;
 };
 
-/// "3/00c0ffee00c0ffee": a count and a fold.
+/// Formats a count and a fold, for example as "3/00c0ffee00c0ffee".
 std::string in_digits(std::uint32_t count, std::uint64_t fold);
 
 }  // namespace assize::checkers::state

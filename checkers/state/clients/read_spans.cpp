@@ -27,8 +27,9 @@ void ReadSpans::on(const model::RecordDelivered& fact, const sim::Event& event) 
     check(fact, *read_span, delivery);
 }
 
-/// Copies the last change of the position from the latest topic of that name. A consumer has one
-/// position for a name, and an earlier topic can return after metadata was lost.
+/// Copies the last position change from the span of the newest topic with this name. This is needed
+/// because a consumer keeps one position per partition name, and an older topic can reappear after
+/// metadata was lost.
 void ReadSpans::take_turn_of_later_topic(ReadSpan& read_span, std::string_view name) {
     const std::uint32_t latest = current(read_span.reader, partitions_.of(name));
     if (latest == kNoNumber || &all_[latest] == &read_span) return;
@@ -72,7 +73,7 @@ void ReadSpans::on(const model::PartitionAssigned& fact, const sim::Event& event
         read_span.before = before;
 }
 
-/// Keeps the read span as the current one: its records may still be processed.
+/// Ends the read span. The span remains current because its records may still be processed.
 void ReadSpans::on(const model::PartitionRevoked& fact, const sim::Event& event) {
     ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
     if (!read_span || read_span->over != kNoEvent) return;

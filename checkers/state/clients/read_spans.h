@@ -14,11 +14,11 @@
 
 namespace assize::checkers::state {
 
-/// The records that readers received, from assignment to assignment, and those of them that the
-/// applications of consumer groups processed.
+/// Tracks the records that readers received, grouped into one ReadSpan per assignment. Also tracks
+/// which of these records the applications of consumer groups processed.
 class ReadSpans {
 public:
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     ReadSpans(const sim::Trace& trace, Names& partitions, const Names& words, const Sends& sends,
               Names& groups, Names& readers)
         : trace_(trace),
@@ -38,13 +38,14 @@ public:
     void on(const model::RecordTransformed& fact, const sim::Event& event);
     void on(const sim::ProcessDied& fact, const sim::Event& event);
 
-    /// In the order in which they began.
+    /// Returns all read spans in the order in which they started.
     const std::vector<ReadSpan>& all() const { return all_; }
     const std::string& reader_name(std::uint32_t reader) const { return readers_[reader]; }
-    /// The last read of all that a partition holds. Null when there was none.
+    /// Returns the latest span that contains a final read of the partition, or null.
     const ReadSpan* final_of(std::uint32_t partition) const;
 
-    /// What should never have been delivered: the first of them, and how many there are.
+    /// A phantom is a record that should never have been delivered. All phantoms are counted, but
+    /// only the first kMaxPhantoms are stored.
     static constexpr std::size_t kMaxPhantoms = 100;
     const std::vector<Phantom>& phantoms() const { return phantoms_; }
     std::int64_t phantom_count() const { return phantom_count_; }
@@ -54,12 +55,12 @@ public:
 private:
     void take_turn_of_later_topic(ReadSpan& read_span, std::string_view name);
     ReadSpan* read_span_of(const sim::Event& event, std::uint32_t partition);
-    /// Returns the partition that a record was delivered from. If several have that name, it is the
-    /// one to which the send was written at that offset.
+    /// Returns the partition that a record was delivered from. If several partitions had this name,
+    /// returns the partition in which the send was written at `offset`.
     std::uint32_t partition_of(std::string_view name, std::int64_t offset, SendRef send) const;
     ReadSpan& begin(const sim::Event& event, std::uint32_t reader, std::uint32_t partition);
-    /// Returns the read span by which a record was delivered that is processed now: the latest one
-    /// that has it, or else the current one.
+    /// Returns the latest read span that delivered the record at `offset`, which is now being
+    /// processed. Returns `current` if no span delivered the record.
     ReadSpan& processed_by(ReadSpan& current, std::int64_t offset);
     std::uint32_t& current(std::uint32_t reader, std::uint32_t partition);
     void check(const model::RecordDelivered& fact, const ReadSpan& read_span,
@@ -74,7 +75,8 @@ private:
     Names& groups_;
     Names& readers_;
     std::vector<ReadSpan> all_;
-    std::vector<std::vector<std::uint32_t>> current_;  // By reader and partition; kNoNumber: none.
+    /// The index of the current span for each reader and partition, or kNoNumber.
+    std::vector<std::vector<std::uint32_t>> current_;
     std::vector<Phantom> phantoms_;
     std::int64_t phantom_count_ = 0;
     std::int64_t delivered_ = 0;

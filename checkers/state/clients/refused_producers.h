@@ -15,7 +15,7 @@ class RefusedProducers {
 public:
     using Events = EventOf<model::ProducerIdObtained, model::ProducerFailed>;
 
-    /// Requires: `trace` outlives this object.
+    /// Requires: The trace must outlive this object.
     explicit RefusedProducers(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event) {
@@ -26,8 +26,8 @@ public:
         if (failed) start.error = failed->error;
     }
 
-    /// Returns none if the producer got an id. Otherwise returns Kafka's name of its last error,
-    /// or an empty text if it still retries.
+    /// Returns std::nullopt if the producer got an id. Otherwise, returns Kafka's name for the
+    /// producer's last error, or an empty string if the producer is still retrying.
     std::optional<std::string> error_of(const std::string& producer) const {
         const auto start = starts_.find(producer);
         if (start == starts_.end()) return std::string();

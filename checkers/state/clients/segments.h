@@ -9,8 +9,9 @@
 
 namespace assize::checkers {
 
-/// Calls visit(delivery, minimum offset, previous delivery) for each delivery of a read span. A
-/// reader continues at its position. If that was changed, there is no previous delivery.
+/// Calls visit(delivery, minimum offset, previous delivery) for each delivery of a read span. The
+/// minimum offset is the reader's position before the delivery. The previous delivery is empty at
+/// the start of the span and after the position was changed.
 template <class Visit>
 void for_each_delivery(const state::ReadSpan& read_span, Visit visit) {
     std::optional<state::Delivery> before;

@@ -9,7 +9,8 @@
 namespace assize::checkers::state {
 namespace {
 
-/// Sends are numbered from 0 without large gaps; a number far beyond is none of ours.
+/// Sends are numbered from 0 without large gaps. A much larger number cannot come from a simulated
+/// producer.
 constexpr std::uint32_t kLargestGap = 1u << 20;
 
 std::string label_of(std::string_view topic, std::int32_t partition) {
@@ -60,7 +61,7 @@ void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
         send.ended = sim::EventId(event.id.value() + i);
         send.has_ended = true;
         send.told = fact.outcome;
-        // If several partitions had that name, the batch shows which one it was.
+        // If several partitions had this name, the batch identifies the right partition.
         const bool is_placed = partitions_.has_renewed() && send.batch != kNoNumber;
         if (!fact.partition.empty() && !send.partition_asked && !is_placed) {
             send.partition = partitions_.of(fact.partition);
@@ -93,8 +94,8 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     batch.producer_epoch = fact.producer_epoch.value_or(-1);
     batch.base_sequence = fact.base_sequence.value_or(-1);
     if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
-    // The producer has bumped its epoch: the same records have another checksum. A second entry
-    // finds them by it; their sends keep the first one.
+    // The producer has bumped its epoch, so the same records now have a different checksum. Add a
+    // second entry for the new checksum. The sends still refer to the first entry.
     batches_.push_back(SentBatch{.producer = batch.producer,
                                  .partition = batch.partition,
                                  .crc = fact.crc,
@@ -168,7 +169,7 @@ void Sends::on(const model::ProducerBatchSplit& fact, const sim::Event& event) {
 
 std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std::uint32_t crc,
                                  std::uint32_t records) {
-    // Two batches of one checksum are a rare chance: the one is meant that is not in a log yet.
+    // In rare cases, two batches have the same checksum. Choose the batch with the fewest appends.
     std::uint32_t best = kNoNumber;
     for (std::uint32_t i = by_crc_.find(batches_, partitions_.first_of(partition), crc);
          i != kNoNumber; i = batches_[i].alike) {
@@ -191,7 +192,8 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
     if (partitions_.has_renewed()) {
         for_each_send_in(batches_[best], [&](std::uint32_t, std::uint32_t number) {
             sends.update(number, [&](Send& send) {
-                // A late copy leaves an acknowledged offset in the topic that it came from.
+                // If the send was already acknowledged, a late duplicate does not move it to
+                // another topic with the same name.
                 send.partition = partition;
                 send.partition = partition_at(send, send.offset);
             });
@@ -202,7 +204,8 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
 
 std::uint32_t Sends::partition_at(const Send& send, std::int64_t offset) const {
     if (send.batch == kNoNumber || batches_[send.batch].appends < 2) return send.partition;
-    std::optional<std::pair<bool, std::uint32_t>> best;  // Has the offset, and the partition.
+    // The best candidate: whether it has the record at `offset`, and its partition.
+    std::optional<std::pair<bool, std::uint32_t>> best;
     for (std::uint32_t i = batches_[send.batch].last_append; i != kNoNumber;
          i = appends_[i].before) {
         const Append& append = appends_[i];

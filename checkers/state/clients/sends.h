@@ -19,12 +19,13 @@ namespace assize::checkers::state {
 /// The sends of applications, their results, and the batches that carried them.
 class Sends {
 public:
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     Sends(const sim::Trace& trace, Names& partitions, Names& words,
           const Transactions& transactions)
         : trace_(trace), partitions_(partitions), words_(words), transactions_(transactions) {}
 
-    // The first two also take a run for which is_run_of_sends() is true.
+    // The first two handlers also accept a run of several events if is_run_of_sends() is true for
+    // the run.
 
     void on(const model::SendInvoked& fact, const sim::Event& event);
     void on(const model::SendEnded& fact, const sim::Event& event);
@@ -38,21 +39,22 @@ public:
     /// kNoNumber if no producer sent such a batch to that partition.
     std::uint32_t note_append(std::uint32_t partition, std::int64_t base, std::uint32_t crc,
                               std::uint32_t records);
-    /// Returns the partition of a send. If its record was written to several topics of one name, it
-    /// is that of the latest one that has the record at this offset, or else of the latest one.
+    /// Returns the partition of a send. The record may have been written to several topics with the
+    /// same name. In this case, the newest topic that has the record at `offset` is chosen. If no
+    /// topic has it at `offset`, the newest of these topics is chosen.
     std::uint32_t partition_at(const Send& send, std::int64_t offset) const;
 
     std::uint32_t producers() const { return names_.size(); }
     const std::string& producer_name(std::uint32_t producer) const { return names_[producer]; }
     /// Returns the number of a producer, or kNoNumber if it has sent nothing.
     std::uint32_t find_producer(std::string_view name) const { return names_.find(name); }
-    /// By number; those that were never invoked are blank.
+    /// Returns a producer's sends, indexed by number. Unused numbers have blank entries.
     const PackedVector<Send>& of(std::uint32_t producer) const {
         CHECKER_ASSERT(producer < producers_.size(), "a send has a known producer");
         return producers_[producer].sends;
     }
     Send at(SendRef send) const { return of(send.producer)[send.number]; }
-    /// Calls visit(send) for all sends of all producers, including the blank ones.
+    /// Calls visit(send) for all sends of all producers, including blank entries.
     template <class Visit>
     void for_each(Visit visit) const {
         for (std::uint32_t producer = 0; producer < producers(); ++producer) {
@@ -60,7 +62,8 @@ public:
                 visit(send);
         }
     }
-    /// What was sent under that value by now. Unknown when nobody did.
+    /// Returns the send that has this value, or an unknown SendRef if the value has not been sent
+    /// yet.
     SendRef find(std::string_view value) const;
 
     /// Returns the sends with a null value, and the times at which they began.
@@ -72,7 +75,7 @@ public:
         return at(send).batch == kNoNumber ? nullptr : &batches_[at(send).batch];
     }
     const std::vector<OutOfOrder>& out_of_order() const { return out_of_order_; }
-    /// Calls visit(index in the batch, number of the send).
+    /// Calls visit(index in the batch, number of the send) for each known send in the batch.
     template <class Visit>
     void for_each_send_in(const SentBatch& batch, Visit visit) const {
         std::uint32_t index = 0;
@@ -83,11 +86,11 @@ public:
             }
         }
     }
-    /// Whether it is known of each record in it which one it is.
+    /// Returns true if the send of every record in the batch is known.
     bool is_itemised(const SentBatch& batch) const;
 
 private:
-    /// One incarnation of a producer, whose batches are numbered anew.
+    /// One incarnation of a producer. Batch numbers restart in each incarnation.
     struct Incarnation {
         std::uint32_t incarnation;
         std::vector<std::uint32_t> batches = {};  // By batch number; kNoNumber if not sent.
@@ -95,21 +98,23 @@ private:
     /// A place at which a leader wrote a batch.
     struct Append {
         std::uint32_t partition;
-        std::uint32_t before;  // The previous one of that batch, or kNoNumber.
+        std::uint32_t before;  // The previous append of the same batch, or kNoNumber.
         std::int64_t base;
     };
     struct Producer {
-        /// The records of one partition may be far apart here.
+        /// The sends of all partitions. Sends to the same partition may be far apart in this
+        /// vector.
         PackedVector<Send> sends = PackedVector<Send>(8);
         std::vector<Incarnation> incarnations = {};
     };
 
     std::uint32_t producer(std::string_view name);
-    /// Calls edit(Send&, its place in the run) for `count` sends, which are added if they are new.
+    /// Calls edit(send, index) for `count` consecutive sends, starting at `first`. The index starts
+    /// at 0. Missing sends are added.
     template <class Edit>
     void update_run(SendRef first, std::int64_t count, Edit edit);
-    /// Returns the send of a value, whose producer is added if it is new. Unknown if the value is
-    /// malformed.
+    /// Returns the send that a value refers to, and adds its producer if the producer is new.
+    /// Returns an unknown SendRef if the value is malformed.
     SendRef slot(std::string_view value);
     Incarnation* incarnation_of(const sim::Event& event, std::uint32_t& producer);
     SentBatch* batch_of(const sim::Event& event, std::uint64_t number);

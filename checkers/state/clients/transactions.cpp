@@ -8,7 +8,8 @@ namespace assize::checkers::state {
 namespace {
 
 constexpr std::string_view kEndTxn = "EndTxn";
-/// Transactions are numbered from 1 without gaps; a number far beyond is none of ours.
+/// Transactions are numbered from 1 without gaps. A much larger number cannot come from a simulated
+/// producer.
 constexpr std::int64_t kLargestGapOfTransactions = 1 << 20;
 
 }  // namespace

@@ -14,13 +14,13 @@
 
 namespace assize::checkers::state {
 
-/// A transaction as the user of its producer knows it.
+/// A transaction as the producer's application sees it.
 struct Transaction {
     enum class End : std::uint8_t { kNone, kCommit, kAbort };
 
     sim::ProcessId producer;
-    std::uint32_t id;      // Its transactional id.
-    std::uint32_t number;  // Which of the producer's.
+    std::uint32_t id;      // The transactional id, as a number in Names.
+    std::uint32_t number;  // The producer's own number for this transaction.
     std::int64_t producer_id;
     std::int64_t producer_epoch;
     sim::EventId began;
@@ -38,7 +38,7 @@ struct Transaction {
 /// An EndTxn request on its way from a producer to a coordinator.
 struct EndRequest {
     sim::ProcessId producer;
-    std::uint32_t transaction;  // The last one that the producer had begun, or kNoNumber.
+    std::uint32_t transaction;  // The producer's most recent transaction, or kNoNumber.
     sim::EventId sent;
     sim::EventId received = kNoEvent;
 };
@@ -46,7 +46,7 @@ struct EndRequest {
 /// The transactions of all producers, and the requests that end them.
 class Transactions {
 public:
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     Transactions(const sim::Trace& trace, Names& words) : trace_(trace), words_(words) {}
 
     void on(const model::TransactionBegan& fact, const sim::Event& event);
@@ -55,17 +55,17 @@ public:
     void on(const model::MessageSent& fact, const sim::Event& event);
     void on(const model::MessageReceived& fact, const sim::Event& event);
 
-    /// In the order in which they began.
+    /// Returns all transactions in the order in which they started.
     const std::vector<Transaction>& all() const { return all_; }
-    /// Returns the transaction that the emitter of an event calls by this number, or kNoNumber.
+    /// Returns the index in all() of the transaction `number` of the process that emitted `event`.
+    /// Returns kNoNumber if the transaction is unknown.
     std::uint32_t find(const sim::Event& event, std::int64_t number) const;
     std::string_view producer_name(const Transaction& transaction) const {
         return trace_.name(transaction.producer);
     }
     /// Returns the requests in the order in which they were sent.
     const std::vector<EndRequest>& end_requests() const { return requests_; }
-    /// Returns the last request of a producer to end a transaction that had arrived before an
-    /// event. Null if there is none.
+    /// Returns the producer's last EndTxn request that arrived before `event`, or null.
     const EndRequest* end_request_before(sim::ProcessId producer, sim::EventId event) const;
 
 private:
@@ -76,10 +76,12 @@ private:
     const sim::Trace& trace_;
     Names& words_;
     std::vector<Transaction> all_;
-    /// The latest transactions by number: a process with a new producer counts from 1 again.
+    /// Maps each session's transaction numbers to indexes in `all_`. Numbers restart at 1 when a
+    /// process creates a new producer, so each number refers to its latest transaction.
     std::map<Session, std::vector<std::uint32_t>> of_session_;
     std::vector<EndRequest> requests_;
-    std::map<sim::MessageId, std::uint32_t> under_way_;  // In requests_.
+    /// The index in `requests_` of each request that is in flight.
+    std::map<sim::MessageId, std::uint32_t> under_way_;
 };
 
 }  // namespace assize::checkers::state

@@ -6,13 +6,13 @@
 
 namespace assize::checkers {
 
-/// The one history of the cluster in a run, which all checkers, caveats and explanations query.
+/// The history of the cluster in a run. All checkers, caveats and explanations share one instance.
 struct ClusterHistory {
     /// The trace must outlive this object.
     explicit ClusterHistory(const sim::Trace& trace) : processes(trace), partitions(trace) {}
 
-    /// Must be called before the readers of the history are added. A query during an event then
-    /// includes that event.
+    /// Subscribes the history to events. Call this before adding any reader of the history, so that
+    /// a query during an event already includes that event.
     void add_to(Router& router) {
         router.add(processes);
         router.add(partitions);

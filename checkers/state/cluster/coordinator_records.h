@@ -13,18 +13,21 @@ namespace assize::checkers {
 
 /// Records that coordinators wrote, split by whether the log of the latest coordinator has them.
 ///
-/// An uncommitted record that one coordinator lacks can return with the next one, if its replica
-/// has not truncated it meanwhile. `Record` has `written_at`, its offset, and `coordinator_epoch`.
+/// An uncommitted record can be missing at one coordinator and reappear at the next coordinator.
+/// This happens if the next coordinator's replica has not truncated the record.
+///
+/// `Record` must have the fields `written_at` (its offset in the log) and `coordinator_epoch`.
 template <class Record>
 struct CoordinatorRecords {
     std::vector<Record> present = {};  // By offset.
     std::vector<Record> absent = {};
 
-    /// Called when a coordinator writes a record. `is_replaced`: a later one has loaded its log.
+    /// Called when a coordinator writes a record. `is_replaced` is true if a newer coordinator has
+    /// already loaded its log.
     void add(Record record, bool is_replaced) {
         (is_replaced ? absent : present).push_back(std::move(record));
     }
-    /// Called when a coordinator has loaded its log up to `end`. `log` may be unknown: empty.
+    /// Called when a coordinator has loaded its log up to `end`. `log` is empty if it is unknown.
     void on_loaded(const EpochRuns& log, std::int64_t end) {
         const auto sort_in = [&](Record& record, std::optional<std::int32_t> epoch_in_log) {
             const bool is_there =
@@ -39,9 +42,9 @@ struct CoordinatorRecords {
         sim::stable_sort(present, {}, &Record::written_at);
     }
 
-    /// Called after on_loaded(). A coordinator that leads again in the same epoch, after it has
-    /// lost records, writes others with their offsets and that epoch: the lost ones must not pass
-    /// for them.
+    /// Forgets the absent records of an epoch. Call this after on_loaded(). A coordinator can lose
+    /// records and then lead again in the same epoch. Its new records reuse the offsets and the
+    /// epoch of the lost records, and must not be mistaken for them.
     void forget_absent_of(std::int32_t coordinator_epoch) {
         std::erase_if(absent, [&](const Record& each) {
             return each.coordinator_epoch == coordinator_epoch;
@@ -49,10 +52,10 @@ struct CoordinatorRecords {
     }
 
     struct Found {
-        const Record* record;  // Null if there is none.
+        const Record* record;  // Null if no record matches.
         bool is_present;
     };
-    /// Returns the first record that matches; an absent one only if no present one does.
+    /// Returns the first matching record. Present records are searched before absent records.
     template <class Predicate>
     Found find(Predicate matches) const {
         for (const std::vector<Record>* records : {&present, &absent}) {

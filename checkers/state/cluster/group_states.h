@@ -15,8 +15,9 @@ namespace assize::checkers {
 
 /// Tracks the state of each group at each broker that has coordinated it.
 ///
-/// Several brokers can have a group at once. One that was replaced without knowing it, and is
-/// elected again, keeps its own state: it does not load the log.
+/// Several brokers can hold state for a group at the same time. A coordinator may be replaced
+/// without noticing and then be elected again. Such a coordinator keeps its state and does not
+/// reload the log.
 /// Source: Kafka, CoordinatorRuntime.scheduleLoadOperation.
 class GroupStates {
 public:
@@ -25,13 +26,14 @@ public:
                                                  model::CoordinatorUnloaded, model::BecameLeader>>;
 
     struct State {
-        std::string name = {};  // Kafka's name. Empty if the broker no longer has the group.
+        /// Kafka's name for the state. Empty if the broker no longer has the group.
+        std::string name = {};
         std::string reason = {};
         std::int32_t coordinator_epoch = -1;
         sim::EventId changed_at{0};
     };
 
-    /// Requires: `trace` outlives this object.
+    /// Requires: The trace must outlive this object.
     explicit GroupStates(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);

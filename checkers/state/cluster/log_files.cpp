@@ -34,7 +34,7 @@ void LogFiles::roll(std::int64_t base) {
 }
 
 std::vector<LogFiles::Batch> LogFiles::cut(std::int64_t end) {
-    // Batches are removed completely.
+    // A batch that contains `end` is removed completely.
     const auto first = std::ranges::upper_bound(batches_, end, {}, &Batch::end);
     std::vector<Batch> gone(first, batches_.end());
     batches_.erase(first, batches_.end());
@@ -77,7 +77,7 @@ void LogFiles::reload(std::int64_t end) {
 
 namespace {
 
-/// Returns true for the largest timestamp among the batches that were read so far.
+/// Updates `largest` and returns true if the batch has the largest timestamp so far.
 bool is_latest(const LogFiles::Batch& batch, std::optional<TimeMark>& largest) {
     if (largest && batch.max_timestamp_ms <= largest->timestamp_ms) return false;
     largest = TimeMark{batch.max_timestamp_ms, batch.end - 1};

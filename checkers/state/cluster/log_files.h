@@ -8,7 +8,7 @@
 
 namespace assize::checkers {
 
-/// The entries of a segment's indexes.
+/// An entry of a segment's offset index. TimeMark is an entry of the time index.
 struct OffsetMark {
     std::int64_t last_offset;
     std::int64_t position;
@@ -31,8 +31,8 @@ struct WrongMark {
 /// The batches in the files of one replica's log, as a search without indexes would find them.
 /// Memory: 32 bytes per batch until retention deletes it.
 ///
-/// The content may be partly unknown: results do not include offsets below `known_from()`, segments
-/// that begin there, and segments whose base offsets have not been reported.
+/// The content may be partly unknown. Queries give no result for offsets below `known_from()`, for
+/// segments that start below `known_from()`, or for segments whose base offsets were not reported.
 class LogFiles {
 public:
     struct Batch {
@@ -40,12 +40,12 @@ public:
         std::int64_t end;
         std::int64_t max_timestamp_ms;
         std::int32_t bytes;
-        std::int32_t position = 0;  // In the active segment, after catch_up().
+        std::int32_t position = 0;  // The byte position in the active segment. Set by catch_up().
     };
 
     /// Creates an empty log.
     explicit LogFiles(std::int64_t log_start) : known_from_(log_start), segments_{log_start} {}
-    /// Creates a log with unknown content below `offset`, including its segments.
+    /// Creates a log whose segments are unknown and whose content below `offset` is unknown.
     static LogFiles unknown_below(std::int64_t offset);
 
     std::int64_t known_from() const { return known_from_; }
@@ -58,18 +58,19 @@ public:
     std::vector<Batch> cut(std::int64_t end);
     /// Called when retention has deleted all records below `end`.
     void forget(std::int64_t end);
-    /// Called when compaction has replaced the segments of [base, end) by one with unknown content.
+    /// Called when compaction has merged the segments in [base, end) into one segment with unknown
+    /// content.
     void compact(std::int64_t base, std::int64_t end);
-    /// Called when the files were read again, up to `end`. Requires: begin_segment() is called next
-    /// for each segment, in order.
+    /// Called when the broker has reloaded the log files up to `end`.
+    /// Requires: The caller must then call begin_segment() for each segment, in order.
     void reload(std::int64_t end);
-    /// Restores truncated batches, which were known from `known_from` on.
+    /// Restores truncated batches. `known_from` is the value of known_from() before the truncation.
     void restore_batches(const std::vector<Batch>& batches, std::int64_t known_from);
     void begin_segment(std::int64_t base) { segments_.push_back(base); }
 
     /// Checks an entry of the active segment's offset index. Returns the error, if any.
     std::optional<WrongMark> check(const OffsetMark& mark);
-    /// Checks an entry of its time index, which covers the segment up to now.
+    /// Checks an entry of the active segment's time index against all batches in the segment.
     std::optional<WrongMark> check(const TimeMark& mark);
     /// Checks all entries of a segment's offset index and time index.
     std::optional<WrongMark> check(std::int64_t segment, const std::vector<OffsetMark>& offsets,
@@ -85,18 +86,20 @@ public:
         std::int64_t bytes = 0;
         std::int64_t largest_timestamp_ms = -1;
     };
-    /// Returns nothing if some batches of the range are unknown.
+    /// Returns std::nullopt if some batches in the range are unknown.
     std::optional<Sum> sum(const Range& range) const;
-    /// Returns the segment that a search by timestamp uses: the first one with a batch at or after
-    /// that time, even if all its records are below the log start offset. Returns nothing if there
-    /// is none, or if the segments are unknown.
+    /// Returns the segment that a search by timestamp uses. This is the first segment with a batch
+    /// at or after `timestamp_ms`, even if all its records are below the log start offset. Returns
+    /// std::nullopt if no segment matches or if the segments are unknown.
     std::optional<Range> segment_with_time(std::int64_t timestamp_ms) const;
-    /// Returns the first batch at or after that time in `range` that begins at or above `from`.
+    /// Returns the first batch in `range` that starts at or above `from` and has a timestamp of at
+    /// least `timestamp_ms`. Returns null if no batch matches.
     const Batch* find_time(std::int64_t timestamp_ms, std::int64_t from, const Range& range) const;
-    /// Returns the base offset of the batch at a position of a segment's file, or the end offset of
-    /// the segment if the position is after its last batch. Returns nothing if unknown.
+    /// Returns the base offset of the batch at a byte position in a segment's file. If the position
+    /// is after the last batch, returns the end offset of the segment. Returns std::nullopt if the
+    /// segment is unknown.
     std::optional<std::int64_t> offset_at(std::int64_t segment, std::int64_t position) const;
-    /// Returns the batch with that offset.
+    /// Returns the batch that contains `offset`, or null.
     const Batch* batch_with(std::int64_t offset) const;
 
 private:
@@ -104,10 +107,10 @@ private:
     void catch_up();
 
     std::int64_t known_from_;
-    std::vector<Batch> batches_;          // By base.
+    std::vector<Batch> batches_;          // Sorted by base offset.
     std::vector<std::int64_t> segments_;  // Base offsets; empty if unknown.
 
-    // The part of the active segment that was read.
+    // The part of the active segment that catch_up() has read.
     struct Tail {
         std::int64_t segment = -1;
         std::size_t next = 0;  // Index in batches_.

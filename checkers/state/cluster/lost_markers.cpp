@@ -19,7 +19,8 @@ LostMarkers find_lost_markers(std::span<const WrittenBatch> written) {
                        "batches are in the order of time");
         if (batch.part == TransactionPart::kNone) continue;
         ByOffset& lost = later[{batch.partition, batch.producer_id}];
-        // A replaced leader may write a marker late. Its log has only the batches below that.
+        // A marker applies only to batches at lower offsets. The order in time is not enough,
+        // because a replaced leader may write a marker late.
         const auto above = lost.upper_bound(batch.base);
         if (batch.is_marker() && (batch.survives || batch.committed != kNoEvent)) {
             lost.erase(above, lost.end());

@@ -7,8 +7,8 @@
 
 namespace assize::checkers::state {
 
-/// The kinds of the markers that ended the transaction of a batch in some log, were committed
-/// there, and were lost afterwards. After two losses it may have both.
+/// The kinds of lost markers for the transaction of a batch. A marker is lost if it was committed
+/// in some log and later disappeared. After two losses, both flags may be set.
 struct LostEnds {
     bool commit = false;
     bool abort = false;
@@ -16,10 +16,10 @@ struct LostEnds {
     bool operator==(const LostEnds&) const = default;
 };
 
-/// By written batch. One that does not survive has none.
+/// One entry for each written batch. Both flags are false if the batch is not in the final log.
 using LostMarkers = std::vector<LostEnds>;
 
-/// Requires: `written` is in the order of time, and WrittenBatch::survives is set.
+/// Requires: `written` must be ordered by time, and WrittenBatch::survives must be set.
 LostMarkers find_lost_markers(std::span<const WrittenBatch> written);
 
 }  // namespace assize::checkers::state

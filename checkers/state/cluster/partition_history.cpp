@@ -60,7 +60,8 @@ PartitionShadow* PartitionHistory::find_decided(const sim::Event& event,
     return nullptr;
 }
 
-/// Returns null for a deleted topic, whose brokers may not have applied the deletion yet.
+/// Returns null for a deleted topic. Brokers that have not applied the deletion yet can still emit
+/// events for such a topic.
 PartitionEvents* PartitionHistory::events_for(const sim::Event& event, std::string_view topic_id) {
     const auto name = partition_of(event);
     return name && !deletion_of(topic_id) ? &named(*name).events : nullptr;
@@ -70,7 +71,7 @@ PartitionEvents* PartitionHistory::events_for(const sim::Event& event, std::stri
 
 void PartitionHistory::on_event(const Events& event) {
     using enum PartitionEvents::HowDropped;
-    // Without `from`, the records up to the known log end are dropped.
+    // If `from` is empty, the dropped range extends to the last known log end offset.
     const auto drop = [&](const auto& fact, PartitionEvents::HowDropped how,
                           std::optional<std::int64_t> from, std::int64_t to, std::int64_t end) {
         PartitionEvents* events = events_for(event, fact.topic_id);

@@ -22,9 +22,11 @@ inline std::vector<std::int32_t> numbers_of_brokers(const std::vector<model::Bro
     return numbers;
 }
 
-/// The events of a partition as its clients know it: by its name, since the last deletion of a
-/// topic with that name. A topic that replaces another one without a deletion, because metadata was
-/// lost, continues these lists: its empty logs have dropped the records of the lost topic.
+/// The events of a partition since the last deletion of a topic with its name. The partition is
+/// identified by name, as clients identify it. After a loss of metadata, a new topic can replace an
+/// old topic without a deletion. The lists then continue, and the new topic's empty logs count as
+/// dropping the old records.
+///
 /// Each list is ordered by time.
 struct PartitionEvents {
     /// A leader's append of a producer's batch at the offsets [begin, end).
@@ -48,10 +50,10 @@ struct PartitionEvents {
     struct IsrChange {
         std::vector<model::BrokerId> before;
         std::vector<model::BrokerId> now;
-        bool elects;  // It also changes the leader.
+        bool elects;  // True if the change also elects a leader.
         sim::EventId event;
     };
-    /// The controller's decision for a new leader.
+    /// The election of a new leader by the controller.
     struct Election {
         model::BrokerId leader;
         sim::EventId event;
@@ -63,18 +65,21 @@ struct PartitionEvents {
     std::vector<IsrChange> isr_changes = {};
     std::vector<Election> elections = {};
     std::map<model::BrokerId, model::Offset> log_ends = {};
-    bool was_deleted = false;  // The events belong to a later topic with the same name.
+    bool was_deleted = false;  // True if an earlier topic with the same name was deleted.
 
-    /// Returns the latest append that covers the offset, of one broker or of any.
+    /// Returns the latest append that contains `offset`, or null. If `broker` is set, only the
+    /// appends of this broker are searched.
     const Append* append_of(model::Offset offset, std::optional<model::BrokerId> broker) const;
 };
 
-/// The history of all partitions of a run. It decides which partition an event is about: a topic
-/// that is created again has the same name, but another topic id and new partitions.
+/// The history of all partitions of a run. This class determines which partition an event refers
+/// to. The name is not enough, because a recreated topic has the same name but a new topic id and
+/// new partitions.
 ///
-/// It records leaderships, appends, truncations and deletions itself. The invariants update the
-/// logs of the replicas in each PartitionShadow, because they compare the states before and after
-/// an event. Memory: 32 bytes for each batch of a producer, until its topic is deleted.
+/// This class records leaderships, appends, truncations and deletions. The replica logs in each
+/// PartitionShadow are updated by the invariant checkers instead, because these checkers compare
+/// the states before and after an event.
+/// Memory: 32 bytes for each batch of a producer, until its topic is deleted.
 class PartitionHistory {
 public:
     using Events =
@@ -89,24 +94,25 @@ public:
 
     void on_event(const Events& event);
 
-    // These functions add a partition that is not known yet. An empty topic id stands for the
-    // latest topic with that name.
+    // The next three functions add the partition if it is not known yet. An empty topic id stands
+    // for the latest topic with the given name.
 
-    /// Returns the partition whose records or leader epoch an event is about, or null if it has no
-    /// such subject.
+    /// Returns the partition whose records or leader epoch the event refers to. Returns null if the
+    /// event refers to no partition.
     PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
-    /// Returns the partition of a decision, whose subjects are metadata records and a leader epoch.
+    /// Returns the partition that a controller's decision refers to. The subjects of such an event
+    /// are metadata records and a leader epoch.
     PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
-    /// Returns the partition "orders-0" of a topic. No event need have named it yet.
+    /// Returns the partition with a label such as "orders-0", even if no event has mentioned it.
     PartitionShadow& find_by_label(const std::string& label, std::string_view topic_id) {
         return find_in(named(label), topic_id);
     }
 
-    /// Returns the partition "orders-0" of a topic, or null if it is not known.
+    /// Returns the partition with this label and topic id, or null if it is not known.
     const PartitionShadow* known(std::string_view label, std::string_view topic_id) const;
-    /// Returns the partition "orders-0" of each topic that had this name, oldest first.
+    /// Returns all partitions that have had this label, oldest first.
     std::span<const std::unique_ptr<PartitionShadow>> with_label(std::string_view label) const;
-    /// Returns the records of "orders-0" that a broker has now; none if unknown.
+    /// Returns the records that a broker now has in a partition. Empty if the log is unknown.
     const EpochRuns& log_of(std::string_view label, model::BrokerId broker) const;
     /// Returns the records that the leader of an epoch has now.
     const EpochRuns& log_of_leader(std::string_view label, model::LeaderEpoch epoch) const;
@@ -116,7 +122,7 @@ public:
     std::optional<sim::EventId> deletion_of(std::string_view topic_id) const;
     /// Returns the last deletion of a topic with that name, if any.
     std::optional<sim::EventId> last_deletion_named(std::string_view topic) const;
-    /// Returns the last deletion for each topic name that had one.
+    /// Returns the last deletion of each topic name that was ever deleted.
     const Deletions& deleted_topics() const { return deletions_by_name_; }
 
     /// Visits the partitions that were the subject of an event.
@@ -129,7 +135,7 @@ public:
     }
 
 private:
-    /// The partitions that have had one name.
+    /// All partitions that have had the same name.
     struct Named {
         std::string_view label;                                    // The key in `by_label_`.
         std::vector<std::unique_ptr<PartitionShadow>> partitions;  // Oldest first.
@@ -148,15 +154,16 @@ private:
     const sim::Trace& trace_;
     EpochRuns unknown_;  // Always empty.
     std::size_t count_ = 0;
-    /// A label need not have a NameId. To intern it here would change the hash of the trace.
+    /// The key is a string because a label may have no NameId. Creating a NameId here would change
+    /// the hash of the trace.
     std::map<std::string, Named, std::less<>> by_label_;
     std::vector<Named*> by_name_;  // By NameId; null until an event has that subject.
     Deletions deletions_by_id_;
     Deletions deletions_by_name_;
 };
 
-/// Calls `on(fact, partition)` if the event has one of `Facts` and its partition is known. Returns
-/// true if the event has one of them.
+/// Calls `on(fact, partition)` if the event's type is in `Facts` and the event refers to a
+/// partition. Returns true if the event's type is in `Facts`.
 template <class... Facts, class Event, class On>
 bool with_partition(PartitionHistory& history, const Event& event, On on) {
     const auto try_one = [&](const auto* fact) {

@@ -40,15 +40,16 @@ public:
                            sim::ConnectionOpened, sim::ConnectionRefused, model::BrokerStateChanged,
                            model::NodeFailed, model::BrokerRegistrationAccepted>>;
 
-    /// A broker, a controller or a ZooKeeper server. It has the last event of each kind since its
-    /// process was identified.
+    /// A broker, a controller or a ZooKeeper server. Each event field holds the last event of its
+    /// kind since the node's process was identified.
     struct Node {
         std::optional<sim::ProcessId> process;
         std::optional<sim::HostId> host;
         std::optional<sim::EventId> died_at;
-        std::optional<sim::EventId> lost_power_at;  // Even if it was not running.
+        /// Set even if the node was not running at the time.
+        std::optional<sim::EventId> lost_power_at;
         std::optional<sim::EventId> wiped_at;
-        /// Bit rot, a misdirected write, or a sync that failed or had no effect.
+        /// The last bit rot, misdirected write, or sync that failed or had no effect.
         std::optional<sim::EventId> disk_erred_at;
     };
     struct Death {
@@ -57,36 +58,43 @@ public:
         sim::EventId event;
     };
     struct Process {
-        std::optional<sim::ProcessId> id;  // None, like the host, if the process never ran.
+        std::optional<sim::ProcessId> id;  // `id` and `host` are empty if the process never ran.
         std::optional<sim::HostId> host;
         bool alive = false;
         bool paused = false;
         std::vector<sim::Instant> starts;
         std::vector<Death> deaths;
         sim::Instant paused_since = sim::Instant::origin();
-        sim::Duration paused_for = sim::Duration::zero();  // In total, without the current pause.
+        /// The total time of all pauses, excluding the current pause.
+        sim::Duration paused_for = sim::Duration::zero();
         /// The first failure of the latest incarnation, such as "disk full".
         std::string failure;
 
-        std::vector<sim::EventId> connected_at;  // For each connection that it opened.
-        /// The last connection that each host has refused to it.
+        /// One event for each connection that the process opened.
+        std::vector<sim::EventId> connected_at;
+        /// For each host, the last event in which the host refused a connection from this process.
         std::map<sim::HostId, sim::EventId, std::less<>> refused_by;
 
-        /// The first such fault of its host, even while the process was down.
+        /// The first power loss and the first wipe of the host, even if the process was down at the
+        /// time.
         std::optional<sim::EventId> lost_power_at;
         std::optional<sim::EventId> wiped_at;
-        bool has_false_syncs = false;       // Its disk reported syncs that had no effect ...
-        bool has_lost_synced_data = false;  // ... and lost power afterwards.
-        /// The files with a flipped bit that Kafka does not repair, since the last wipe.
+        /// True if the disk reported success for syncs that had no effect.
+        bool has_false_syncs = false;
+        bool has_lost_synced_data = false;  // True if the host lost power after such a sync.
+        /// The files that had a bit flipped since the last wipe and that Kafka cannot repair.
         std::set<std::string> corrupt_files;
-        sim::Duration clock_jumps = sim::Duration::zero();  // In total, in both directions.
+        /// The sum of the absolute sizes of all clock jumps.
+        sim::Duration clock_jumps = sim::Duration::zero();
         bool has_clock_gone_back = false;
 
         /// Returns true if the process has ended, and has not been started again.
         bool is_dead() const { return !alive && !deaths.empty(); }
-        /// Returns why the process is dead: "disk full", "crashed". Empty if it is not dead.
+        /// Returns why the process is dead, such as "disk full" or "crashed". Returns an empty
+        /// string if the process is not dead.
         std::string why_down() const;
-        /// Returns true if the process runs on after a failure, such as a failed log directory.
+        /// Returns true if the process is still running after a failure, such as a failed log
+        /// directory.
         bool runs_after_failure() const { return alive && !failure.empty(); }
         bool has_connected_between(sim::EventId from, sim::EventId to) const;
     };
@@ -98,7 +106,7 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns a process that never ran if the name is unknown.
+    /// Returns the process with this name. For an unknown name, returns an empty Process.
     const Process& find(std::string_view name) const;
     const Process& find(sim::ProcessId id) const { return find(trace_.name(id)); }
     bool is_running(std::string_view name) const {
@@ -106,18 +114,19 @@ public:
         return process.alive && !process.paused;
     }
 
-    /// Returns a broker or a controller. It has no events if the id is unknown.
+    /// Returns a broker or a controller. For an unknown id, returns an empty Node.
     const Node& node(model::BrokerId id) const;
     /// Returns a ZooKeeper server. Servers and brokers may have equal ids.
     const Node& zookeeper(std::int32_t id) const;
-    /// Returns the brokers and controllers whose disk an event has wiped.
+    /// Returns the brokers and controllers whose disks were wiped by `event`.
     std::vector<model::BrokerId> wiped_by(sim::EventId event) const;
     /// Returns the last registration of a broker after an unclean shutdown, which removes the
     /// broker from all ELRs (KIP-966).
     ///
-    /// This follows from processes and faults, not from the claims of brokers or controllers. A
-    /// shutdown is clean if the broker had been running, its process ended by itself without an
-    /// error, and no fault hit its disk between the start of the process and the next registration.
+    /// The result is derived from processes and faults, not from what brokers or controllers
+    /// report. A shutdown is clean if three conditions hold. The broker had reached the running
+    /// state. Its process exited by itself without an error. No fault hit its disk between the
+    /// start of the process and the next registration.
     std::optional<sim::EventId> unclean_registration_of(model::BrokerId broker) const;
 
 private:
@@ -127,7 +136,7 @@ private:
         std::optional<model::BrokerId> broker;
         bool has_served = false;  // The broker of the latest incarnation has been running.
         bool has_fault = false;   // The latest incarnation has failed, or a fault hit its disk.
-        bool was_clean = false;   // Its last shutdown.
+        bool was_clean = false;   // True if the last shutdown was clean.
 
         void note_fault() {
             has_fault = true;

@@ -8,18 +8,20 @@
 
 namespace assize::checkers {
 
-/// The offsets of a partition that a replica has deleted, or never got because compaction had
-/// removed them. As a leader it knows no epochs for them, so its followers may keep uncommitted
-/// records there: logs need not match at these offsets.
-/// Invariant: the ranges are half-open, not empty, and neither overlap nor touch.
+/// The offsets of a partition that a replica has deleted, or never received because compaction had
+/// removed them. If this replica becomes the leader, it does not know the epochs of these offsets.
+/// Its followers may therefore keep uncommitted records at these offsets, and the logs do not have
+/// to match at them.
+/// Invariant: The ranges are half-open, are not empty, and neither overlap nor touch.
 /// Source: docs/caveats.md.
 class RemovedOffsets {
 public:
     void add(std::int64_t begin, std::int64_t end);
-    /// Forgets the offsets at or above `end`: after a loss, a leader uses them again.
+    /// Forgets the offsets at or above `end`, because a leader reuses offsets after records are
+    /// lost.
     void cut_end(std::int64_t end);
 
-    /// Returns the first offset at or above this one that is not removed.
+    /// Returns the first offset at or above `offset` that is not removed.
     std::int64_t next_kept(std::int64_t offset) const;
     bool contains(std::int64_t offset) const { return next_kept(offset) != offset; }
 
@@ -29,7 +31,7 @@ public:
                                               std::int64_t begin, std::int64_t end) const;
 
 private:
-    std::map<std::int64_t, std::int64_t> begins_;  // By the end of the range.
+    std::map<std::int64_t, std::int64_t> begins_;  // Maps the end of each range to its start.
 };
 
 }  // namespace assize::checkers

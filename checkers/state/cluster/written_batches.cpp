@@ -71,7 +71,7 @@ void Logs::on(const model::LogCreated& fact, Partition& partition, const sim::Ev
 void Logs::on(const model::LogLoaded& fact, Partition& partition, const sim::Event& event) {
     partition.loads.push_back({fact.broker, event.id});
     Replica& replica = partition.replicas[fact.broker];
-    // A loss of power may undo a truncation that was not flushed.
+    // A power loss may undo a truncation that was not flushed.
     while (!replica.cut.empty() && written_[replica.cut.back()].end() <= fact.log_end) {
         replica.held.push_back(replica.cut.back());
         replica.cut.pop_back();
@@ -179,7 +179,7 @@ void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {
 }
 
 void Logs::on(const model::BecameLeader& fact, Partition& partition, const sim::Event&) {
-    // After lost metadata the last leader may lead again in an earlier epoch.
+    // After a loss of metadata, the last leader may lead again in an earlier epoch.
     if (partition.leader() == fact.broker.value())
         partition.replicas[fact.broker.value()].has_led = true;
 }
@@ -193,8 +193,9 @@ void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
     }
 }
 
-/// Returns the broker whose log counts at the end: the last leader. If it restarted and no replica
-/// has led since, records that it lost are not gone as long as a longer log has them.
+/// Returns the broker whose log is used as the final log. This is normally the last leader. If that
+/// leader restarted and no replica has led since, the most up-to-date log is used instead. Records
+/// that the leader lost in the restart may still be in that log.
 std::optional<std::int32_t> Logs::final_replica(const Partition& partition) const {
     const Replica* leader = partition.log_of_leader();
     if (!leader || leader->has_led) return partition.leader();
@@ -209,7 +210,7 @@ std::optional<std::int32_t> Logs::final_replica(const Partition& partition) cons
 void Logs::close() {
     for (Partition& partition : all_) {
         const auto last = final_replica(partition);
-        // Without a word on who leads, what any replica holds counts.
+        // If no leader is known, a batch survives if any replica has it.
         for (const auto& [broker, replica] : partition.replicas) {
             if (last && broker != last) continue;
             for (const std::uint32_t batch : replica.held) written_[batch].survives = true;
@@ -241,7 +242,8 @@ void Logs::assume_deleted(std::uint32_t number, sim::EventId event) {
     partition(number).deletions.push_back({kEverything, event, DeletedBy::kTopicDeletion});
 }
 
-/// A marker ends the transaction that its producer has open in the log.
+/// Matches each transaction in a replica's log with its marker. A marker ends the open transaction
+/// of its producer.
 void Logs::close_transactions(Partition& partition, const Replica& replica) {
     struct Open {
         std::size_t transaction;
@@ -297,7 +299,7 @@ Logs::Partition* Logs::partition_of(const sim::Event& event, std::string_view to
 }
 
 std::uint32_t Logs::add(const PartitionShadow& added) {
-    // Clients may have used the name of the first topic already.
+    // The name may already have a number because clients used it before the first log was created.
     const std::uint32_t before = partitions_.of(added.label);
     const std::uint32_t number = partition(before).history ? partitions_.renew(before) : before;
     Partition& made = partition(number);
@@ -345,7 +347,7 @@ std::uint32_t Logs::write(Partition& partition, const model::BatchAppended& fact
         batch.sent = sends_.note_append(batch.partition, batch.base, sent_crc, batch.count);
     }
     auto& epoch = partition.by_epoch[fact.leader_epoch];
-    // A leader that lost the end of its log may write in its epoch anew.
+    // A leader that lost the end of its log may write the same offsets again in the same epoch.
     while (!epoch.empty() && written_[epoch.back()].end() > fact.base) epoch.pop_back();
     epoch.push_back(number);
     return number;
@@ -359,15 +361,17 @@ std::uint32_t Logs::original_of(const Partition& partition,
     const auto found = std::ranges::lower_bound(epoch->second, fact.base, {}, base_of);
     if (found == epoch->second.end()) return kNoNumber;
     const WrittenBatch& batch = written_[*found];
-    // Compaction takes records out of a batch, whose offsets stay.
+    // Compaction can remove records from a batch. This changes the checksum but not the offset
+    // range.
     const bool may_differ = fact.end <= partition.cleaned_end;
     const bool same =
         batch.base == fact.base && batch.end() == fact.end && (batch.crc == fact.crc || may_differ);
     return same ? *found : kNoNumber;
 }
 
-/// Gives a follower the batches that it passes because the leader has deleted or compacted them.
-/// They are part of its log's history, with their transactions, as in the logs that once had them.
+/// Adds the batches that a follower skips because the leader has deleted or compacted them. These
+/// batches and their transactions count as part of the follower's history, as they do for the
+/// replicas that once stored them.
 void Logs::inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const {
     const std::int64_t from = replica.held.empty() ? 0 : written_[replica.held.back()].end();
     below = std::min(below, std::max(partition.cleaned_end, partition.deleted_below()));
@@ -382,8 +386,9 @@ void Logs::inherit_removed(const Partition& partition, Replica& replica, std::in
     }
 }
 
-/// Gives a follower the history of its leader below the log start. It does not truncate diverging
-/// batches there, because the leader no longer knows their epochs; no client can read them.
+/// Replaces a follower's history below the log start offset with the leader's history. The follower
+/// does not truncate diverging batches in this range, because the leader no longer knows their
+/// epochs. No client can read these batches.
 void Logs::replace_deleted(const Partition& partition, Replica& replica) const {
     const Replica* leader = partition.log_of_leader();
     if (!leader) return;

@@ -22,14 +22,14 @@ namespace assize::checkers::state {
 /// new numbers.
 class Logs {
 public:
-    /// The limit or request for which records are deleted.
+    /// The retention limit or the request that caused a deletion of records.
     enum class DeletedBy : std::uint8_t {
         kRetentionMs,
         kRetentionBytes,
         kDeleteRecords,
         kTopicDeletion,
     };
-    /// A deletion of records: a log start that increased, or the deletion of the topic.
+    /// A deletion of records. Either the log start offset increased, or the topic was deleted.
     struct Deletion {
         std::int64_t below;
         sim::EventId event;
@@ -44,7 +44,7 @@ public:
         std::int64_t producer_id;
         sim::EventId event;
     };
-    /// A broker loaded the log of a replica when it started.
+    /// A broker loaded a replica's log at startup, or truncated the log.
     struct Load {
         std::int32_t broker;
         sim::EventId event;
@@ -59,36 +59,46 @@ public:
     };
     /// The log of one replica.
     struct Replica {
-        std::vector<std::uint32_t> held = {};  // Of written(): by offset.
-        std::vector<std::uint32_t> cut = {};   // What a truncation dropped, from the end on.
-        std::size_t committed = 0;             // How many of `held` are known to be committed.
+        /// The batches in the log, as indexes into written(), sorted by offset.
+        std::vector<std::uint32_t> held = {};
+        /// The batches that a truncation removed, highest offset first.
+        std::vector<std::uint32_t> cut = {};
+        std::size_t committed = 0;  // How many of `held` are known to be committed.
         std::int64_t log_start = 0;
-        sim::EventId created = kNoEvent;                // Or begun anew.
-        DeletedBy retention = DeletedBy::kRetentionMs;  // That deleted its last segment.
-        bool has_led = false;  // True if it became the leader since its log was loaded or created.
+        /// The event that created the log or restarted it as an empty log.
+        sim::EventId created = kNoEvent;
+        /// The retention limit that most recently caused a segment to be deleted.
+        DeletedBy retention = DeletedBy::kRetentionMs;
+        /// True if the replica has become the leader since its log was loaded or created.
+        bool has_led = false;
     };
     /// A transaction in one partition.
     struct OpenedTransaction {
-        std::int64_t first;                // Its first offset there.
-        std::uint32_t opened_by;           // Its first batch, in written().
-        std::uint32_t marker = kNoNumber;  // The same; none: it is open.
+        std::int64_t first;       // The transaction's first offset in the partition.
+        std::uint32_t opened_by;  // The index of its first batch in written().
+        /// The index of its marker in written(), or kNoNumber if the transaction is open.
+        std::uint32_t marker = kNoNumber;
     };
     struct Partition {
         std::map<std::int32_t, Replica> replicas = {};
-        std::map<std::int32_t, std::vector<std::uint32_t>> by_epoch = {};  // By offset.
-        std::vector<Deletion> deletions = {};      // Each below more than the one before.
+        /// The batches of each leader epoch, sorted by offset.
+        std::map<std::int32_t, std::vector<std::uint32_t>> by_epoch = {};
+        std::vector<Deletion> deletions = {};      // Sorted by increasing `below`.
         const PartitionShadow* history = nullptr;  // Null until a log has an event.
-        std::uint32_t before = kNoNumber;  // The same partition of the topic deleted before.
+        /// The partition that had this name before the topic was recreated.
+        std::uint32_t before = kNoNumber;
         std::vector<Expiry> expired = {};
-        std::vector<Load> loads = {};  // Restarts and truncations: both rebuild producer states.
+        /// The restarts and truncations. Both make a replica rebuild its producer state.
+        std::vector<Load> loads = {};
         std::uint64_t truncations = 0;
-        std::int64_t cleaned_end = 0;  // Below, a replica has compacted its log.
+        std::int64_t cleaned_end = 0;  // Some replica has compacted its log up to this offset.
         /// Each value that `cleaned_end` had, and the event that set it.
         std::map<std::int64_t, sim::EventId> cleanings = {};
         std::vector<LateCopy> late_copies = {};
-        /// In the log of the last leader, by their first offsets.
+        /// The transactions in the last leader's log, sorted by first offset.
         std::vector<OpenedTransaction> transactions = {};
-        /// The first offset of those that are open at the end, or the largest number.
+        /// The first offset of the earliest transaction that is still open at the end of the run.
+        /// The value is INT64_MAX if no transaction is open.
         std::int64_t stable_end = std::numeric_limits<std::int64_t>::max();
 
         std::span<const Leadership> leaderships() const {
@@ -96,15 +106,16 @@ public:
         }
         /// Returns the leader of the highest known epoch, if any.
         std::optional<std::int32_t> leader() const;
-        /// Returns the log of that leader, or null.
+        /// Returns the log of leader(), or null.
         const Replica* log_of_leader() const;
-        /// The first leader after that epoch whose log ended at or before the offset. Null: none.
+        /// Returns the first leadership after `epoch` whose leader was missing `offset` when it was
+        /// elected. Returns null if there is no such leadership.
         const Leadership* election_without(std::int64_t offset, std::int32_t epoch) const;
         /// Returns true if a replica forgot the producer between two events.
         bool has_expired(std::int64_t producer_id, sim::EventId from, sim::EventId to) const;
-        /// Returns the deletion of an offset, null if it is not known to be deleted.
+        /// Returns the deletion that removed `offset`, or null if no such deletion is known.
         const Deletion* deletion_of(std::int64_t offset) const;
-        /// Returns the deletion of its topic, or null.
+        /// Returns the deletion of the partition's topic, or null.
         const Deletion* topic_deletion() const {
             return deletion_of(std::numeric_limits<std::int64_t>::max() - 1);
         }
@@ -113,11 +124,11 @@ public:
         }
     };
 
-    /// Requires: all outlive this.
+    /// Requires: The arguments must outlive this object.
     Logs(ClusterHistory& history, Names& partitions, Sends& sends)
         : history_(history), partitions_(partitions), sends_(sends) {}
 
-    /// Handles a fact about a log, unless its topic is internal.
+    /// Handles an event about a log, unless the topic is internal.
     template <class Fact>
     void on(const Fact& fact, const sim::Event& event) {
         if (Partition* found = partition_of(event, fact.topic_id)) on(fact, *found, event);
@@ -125,28 +136,31 @@ public:
     void on(const model::SegmentDeleted& fact, const sim::Event& event);
     void on(const model::HighWatermarkMoved& fact, const sim::Event& event);
     void on(const model::TopicDeleted& fact, const sim::Event& event);
-    /// Empties the logs on a disk that is wiped. Its broker may never start again to report that.
+    /// Empties the logs on a wiped disk. The broker may never restart to report the loss itself.
     void on(const sim::HostWiped& fact, const sim::Event& event);
 
-    /// After the last event: marks what is in the log of each partition's last leader, and which
-    /// marker ends the transaction of each batch.
+    /// Marks the batches that are in the log of each partition's last leader, and finds the marker
+    /// that ends each batch's transaction. Call this after the last event.
     void close();
-    /// Undoes close(), so that more events can come.
+    /// Undoes close(), so that more events can be handled.
     void reopen();
-    /// Stands in for the facts of a partition that no broker gave: all deletions were due and came
-    /// before any read, and so did compaction.
+    /// Sets the state of a partition for which no broker reported events. Assumes that all
+    /// deletions were legitimate, and that deletions and compaction happened before any read.
     void assume(std::uint32_t number, std::int64_t log_start, std::int64_t stable_end);
-    /// The same for the deletion of its topic. It also covers a later topic of that name.
+    /// Like assume(), but records that the partition's topic was deleted. The deletion also applies
+    /// to a later topic with the same name.
     void assume_deleted(std::uint32_t number, sim::EventId event);
 
     const std::vector<WrittenBatch>& written() const { return written_; }
-    /// Returns true if the leader that wrote `batch` lacked an older one when it was elected.
+    /// Returns true if the leader that wrote `batch` was missing `older` when it was elected.
     bool was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const;
-    /// Requires: close() was called.
+    /// Requires: close() must have been called.
     TransactionFate fate_of(const WrittenBatch& batch) const;
-    /// By the numbers of the partitions' names; there may be fewer than names.
+    /// Returns the partitions, indexed by their numbers in Names. The vector may be shorter than
+    /// the table of names.
     const std::vector<Partition>& partitions() const { return all_; }
-    /// Returns an empty partition for kNoNumber, and for one whose logs have had no event.
+    /// Returns an empty partition if `number` is kNoNumber or the partition's logs have had no
+    /// event.
     const Partition& at(std::uint32_t number) const;
 
     /// Returns true if a replica had compacted its log beyond an offset before an event.

@@ -18,8 +18,10 @@
 
 namespace assize::checkers::app {
 
-/// The facts about a real application that the ledger does not keep. It decides nothing.
-/// Memory: 4 bytes for each identified record, 24 for each line, and each distinct identity.
+/// Records the events of a real application that the ledger does not keep. This class makes no
+/// checks.
+/// Memory: 4 bytes for each identified record, 24 bytes for each line of the application's report,
+/// and the text of each distinct identity.
 class AppHistory {
 public:
     using Events =
@@ -35,7 +37,7 @@ public:
         std::int64_t offset;
         sim::EventId line;
     };
-    /// A crash, pause or shutdown of a copy.
+    /// A crash, pause or shutdown of one copy (instance) of the application.
     struct Stop {
         Moment moment;
         std::string what;  // "app-1 crashed"
@@ -46,14 +48,15 @@ public:
     explicit AppHistory(const sim::Trace& trace) : trace_(trace) {}
     void on_event(const Events& event);
 
-    /// Returns the number of the identity of a send, or state::kNoNumber if it has none.
+    /// Returns the number that stands for the identity of a sent record, or state::kNoNumber if the
+    /// record has no identity.
     std::uint32_t identity_of(std::string_view producer, std::uint32_t send) const;
     const std::string& text_of(std::uint32_t identity) const { return identities_[identity]; }
     bool was_accepted(std::string_view identity) const;
 
-    // All lists are in the order of time.
+    // All of the following lists are in chronological order.
 
-    /// Returns the first line for each identity.
+    /// Returns the first report line for each accepted identity.
     const std::vector<Accepted>& accepted() const { return accepted_; }
     const std::map<GroupAndTopic, std::vector<Processed>>& processed() const { return processed_; }
     std::int64_t damaged_lines() const { return damaged_lines_; }
@@ -61,9 +64,9 @@ public:
     const std::vector<Moment>& faults() const { return faults_; }
     /// Returns the aborts of transactions that timed out, by producer id.
     const std::multimap<std::int64_t, sim::EventId>& timeouts() const { return timeouts_; }
-    /// Returns the end of the application if it had done all its work then.
+    /// Returns the moment at which the application ended, if it had finished all its work.
     const std::optional<Moment>& completed() const { return completed_; }
-    /// Returns true if Assize has stopped the application because it did nothing any more.
+    /// Returns true if Assize stopped the application because the application was idle.
     bool was_stopped_idle() const { return was_stopped_idle_; }
 
 private:
@@ -72,8 +75,9 @@ private:
 
     const sim::Trace& trace_;
     state::Names identities_;
-    std::map<std::string, std::vector<std::uint32_t>, std::less<>> of_sends_;  // By producer.
-    std::vector<bool> is_accepted_;                                            // By identity.
+    /// The identity of each send, by producer.
+    std::map<std::string, std::vector<std::uint32_t>, std::less<>> of_sends_;
+    std::vector<bool> is_accepted_;  // Indexed by identity.
     std::vector<Accepted> accepted_;
     std::map<GroupAndTopic, std::vector<Processed>> processed_;
     std::int64_t damaged_lines_ = 0;

@@ -18,8 +18,9 @@ namespace {
 
 // --- Deliveries that the scenario does not name.
 
-/// Returns the delivery of the accepted IDs if it is clear: the application wrote one topic, in
-/// which most records have one of these IDs, and each another.
+/// Returns the default delivery for the accepted IDs, if the traffic clearly shows one. The
+/// application must have written exactly one topic. Most records of that topic must have an
+/// accepted ID, and these IDs must be distinct.
 std::optional<Delivery> default_for_accepted(const Traffic& traffic) {
     const std::vector<std::string> topics = traffic.topics_written();
     if (topics.size() != 1) return std::nullopt;
@@ -59,7 +60,7 @@ std::vector<Delivery> with_defaults(const Traffic& traffic) {
     return all;
 }
 
-// --- Checks that nobody asked for.
+// --- Checks that the scenario does not request.
 
 MissingCheck check_of_topics(std::string sentence, const std::string& from, const std::string& to) {
     const auto key_of = [](const std::string& topic) {
@@ -77,7 +78,8 @@ MissingCheck check_of_topics(std::string sentence, const std::string& from, cons
                      from.empty() ? "" : "from = \"" + from + "\", ", to)}};
 }
 
-/// Returns a check for which the session gives a reason: reported IDs, or a pipeline.
+/// Returns a check that the scenario does not request but probably should, because the application
+/// reported IDs or looks like a pipeline.
 std::optional<MissingCheck> missing_check(const Traffic& traffic,
                                           const std::vector<Delivery>& all) {
     if (!traffic.history.accepted().empty() && !has_delivery_of_accepted(all)) {
@@ -95,7 +97,8 @@ std::optional<MissingCheck> missing_check(const Traffic& traffic,
         pipeline->from, pipeline->to);
 }
 
-/// Requests show the records that a group was given, not those that its application has processed.
+/// Marks the guarantees that depend on an unchecked application as undecided. Requests show which
+/// records a group received, but not which records the application processed.
 void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
     const auto holds = [&](Property property) {
         return verdict.find(property)->status == Status::kHeld;
@@ -120,9 +123,9 @@ void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
     if (!read.empty() || !traffic.topics_written().empty()) withdraw(Property::kExactlyOnce);
 }
 
-// --- The two properties.
+// --- The two guarantees: at-least-once and at-most-once.
 
-/// One way to break a property.
+/// Describes how to check one of the two guarantees.
 struct Side {
     Property property;
     bool Delivery::*is_promised;
@@ -150,7 +153,7 @@ constexpr Side kSides[] = {
      Impact::kWrong, "were aborted, and processed by group {}"},
 };
 
-/// The verdict of one side on one delivery.
+/// The verdict on one guarantee for one delivery.
 struct Answer {
     PropertyVerdict property;
     std::optional<ImpactTotal> impact = std::nullopt;
@@ -196,7 +199,7 @@ Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
     } else if (const std::string& doubt = found.*side.doubt; !doubt.empty()) {
         property.status = Status::kUndecided;
         property.summary = fmt::format("delivery to {}: {}", target, doubt);
-        // Only a violation of a default changes the exit code.
+        // A default delivery changes the exit code only if the delivery is violated.
         if (delivery.is_default) property.promise = Promise::kNone;
         answer.urgency = !is_asked ? 0 : delivery.is_default ? 3 : 5;
         if (is_asked && delivery.is_default) sum.causes.push_back("undecided: " + doubt);

@@ -8,9 +8,9 @@
 namespace assize::checkers::app {
 
 /// Adds app.at-least-once and app.at-most-once to the verdict of a session, with their impacts,
-/// summaries and missing checks, and decides its result anew. Makes the properties of delivery
-/// undecided where they depend on an application that was not checked.
-/// Requires: the verdict is that of CheckerSet::finish() for `run`.
+/// summaries and missing checks. Then recomputes the overall result. A delivery guarantee becomes
+/// undecided if it depends on an application that was not checked.
+/// Requires: `verdict` is the result of CheckerSet::finish() for `run`.
 void add_app_verdict(const AppSetup& setup, const AppHistory& history, const RunState& run,
                      Verdict& verdict);
 

@@ -11,7 +11,8 @@ namespace assize::checkers::app {
 
 namespace {
 
-/// Work that has waited for this part of the patience is no longer known to advance.
+/// If work has been idle for the timeout (`patience`) divided by this number, the checker can no
+/// longer tell whether the work advances.
 constexpr std::int64_t kDoubtDivisor = 4;
 
 std::string whole_seconds(sim::Duration duration) {
@@ -76,8 +77,9 @@ sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
     return stalled;
 }
 
-/// A client that has lost its connection may hang or have ended. It is taken to run if it is part
-/// of a command that does, and that has done nothing else since.
+/// Returns true if the client that started `work` is still running. A client that has lost its
+/// connection may hang or may have exited. Such a client counts as running if its command still
+/// runs and has made no other progress since then.
 bool ClientProgress::still_runs(const UnfinishedWork& work, Command command) const {
     const auto found = connections_.find(work.origin.socket);
     if (found == connections_.end()) return false;
@@ -93,7 +95,8 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
         const UnfinishedWork& work = waiting.work;
         if (!still_runs(work, command)) continue;
         sim::Instant since = std::max(waiting.seen_first, work.advanced.at);
-        // A copy is one program: its reader may wait for its writer, or for a job that it reports.
+        // A copy of the application is one program, so its consumer may be waiting for its producer
+        // or for a job that the copy reports. Any such progress restarts the wait.
         if (work.origin.copy > 0) {
             since = std::max({since, progress_of(work.origin.copy), progress_of(0)});
         }
@@ -119,7 +122,8 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
     verdict.witness = work.witness;
     verdict.witness.push_back({work.advanced.event, "its last step"});
     keep_few(verdict.witness);
-    // Timelines mark the last step as the violation, which the end of a fault is not.
+    // Timelines mark the last step as the violation, so the end of a fault must not be the last
+    // step.
     if (healed_by_ < work.advanced.event || verdict.witness.empty() ||
         healed_by_ >= verdict.witness.back().event) {
         return;

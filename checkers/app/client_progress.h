@@ -15,24 +15,27 @@ namespace assize::checkers::app {
 
 /// The sender of a request.
 struct RequestOrigin {
-    std::string client = {};  // Its name in reports.
-    std::int32_t copy = 0;    // Of the application, from 1; 0 for all other clients.
+    std::string client = {};  // The name of the client in reports.
+    /// The number of the application's copy, starting at 1. It is 0 for all other clients.
+    std::int32_t copy = 0;
     std::uint32_t socket = 0;
 };
 
-/// Work that a real client has begun, and has to continue.
+/// Work that a real client has started and must continue.
 struct UnfinishedWork {
-    std::string what;      // After the client's name: "did not end its transaction".
-    std::string key;       // The same as long as the work lasts.
-    RequestOrigin origin;  // Of its last request.
-    Moment advanced;       // For the last time.
+    /// The text that follows the client's name, for example "did not end its transaction".
+    std::string what;
+    std::string key;       // Identifies the work. The key does not change until the work ends.
+    RequestOrigin origin;  // The sender of the last request for this work.
+    Moment advanced;       // The last time that the work advanced.
     std::vector<WitnessStep> witness = {};
-    bool is_certain = true;  // False if a correct client may leave it at that.
+    bool is_certain = true;  // False if a correct client may leave this work unfinished.
 };
 
-/// Checks app.progress: no real client that still runs has unfinished work which does not advance
-/// on a healthy cluster. The cluster is healthy while it is whole and no fault lasts, not even one
-/// of the application. Units: virtual time.
+/// Checks app.progress: on a healthy cluster, the unfinished work of every running real client must
+/// advance. The cluster is healthy while it is not impaired and no fault is active. Faults of the
+/// application count too.
+/// Units: all times are virtual time.
 class ClientProgress {
 public:
     // --- The cluster.
@@ -50,20 +53,20 @@ public:
     /// Notes that a client has written, fetched or committed something new.
     void on_progress(sim::Instant now, std::int32_t copy = 0);
 
-    /// Called periodically, with all unfinished work.
+    /// Call observe() periodically with all unfinished work.
     enum class Cluster : bool { kImpaired, kWhole };
     void observe(sim::Instant now, Cluster cluster, const std::vector<UnfinishedWork>& all);
 
-    /// Returns for how long the cluster has been healthy and no client has made progress.
+    /// Returns how long the cluster has been healthy without any client making progress.
     sim::Duration stalled_for(sim::Instant now) const;
 
-    // --- The end. Clients that end by themselves are never stuck.
+    // --- The end of the session. A client that exits by itself never counts as stuck.
 
-    /// Decides about the work that was observed last, before the clients are stopped: it is stuck
-    /// if it has not advanced for `patience`. Only the first call counts.
+    /// Call stop() before the clients are stopped. It marks the last observed work as stuck if the
+    /// work has not advanced for `patience`. Only the first call has an effect.
     enum class Command : bool { kNone, kRuns };
     void stop(sim::Instant now, sim::Duration patience, Command command);
-    /// Notes that the application as a whole is stuck. `lacks` says what it has not done.
+    /// Records that the whole application is stuck. `lacks` describes the unfinished work.
     void give_up(std::string lacks) { lacks_ = std::move(lacks); }
 
     PropertyVerdict verdict(Promise promise) const;
@@ -72,7 +75,7 @@ private:
     struct Waiting {
         UnfinishedWork work;
         sim::Instant seen_first;
-        sim::Duration idle = sim::Duration::zero();  // Set by stop(), like the next.
+        sim::Duration idle = sim::Duration::zero();  // stop() sets this field and the next field.
         sim::Duration idle_while_healthy = sim::Duration::zero();
     };
     struct Connection {
@@ -84,15 +87,17 @@ private:
     bool still_runs(const UnfinishedWork& work, Command command) const;
     void describe(const Waiting& waiting, PropertyVerdict& verdict) const;
 
-    std::set<std::int64_t> faults_;  // That last.
+    std::set<std::int64_t> faults_;  // The faults that are still active.
     sim::EventId last_fault_end_{0};
     std::optional<sim::Instant> healthy_since_;
     std::set<std::string> clients_;
-    std::map<std::uint32_t, Connection> connections_;  // Without those that clients have closed.
-    std::map<std::int32_t, sim::Instant> progress_;    // The last, by copy.
-    std::map<std::string, Waiting> waiting_;           // By key.
+    /// The connections, except for those that a client has closed.
+    std::map<std::uint32_t, Connection> connections_;
+    /// The time of the last progress, by copy of the application.
+    std::map<std::int32_t, sim::Instant> progress_;
+    std::map<std::string, Waiting> waiting_;  // By UnfinishedWork::key.
 
-    std::optional<sim::Duration> patience_;  // Set by stop(), like the next three.
+    std::optional<sim::Duration> patience_;  // stop() sets this field and the next three fields.
     sim::EventId healed_by_{0};
     std::vector<Waiting> stuck_;
     std::vector<Waiting> doubtful_;

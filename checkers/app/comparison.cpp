@@ -25,14 +25,14 @@ bool may_be_readable(const Item& item) {
     return item.presence <= Presence::kUnknown;
 }
 
-/// Removes the items with an identity from the front of `rest`, and returns them.
+/// Removes the leading items that have `identity` from `rest`, and returns these items.
 Items take_front(Items& rest, std::int64_t identity) {
     std::size_t count = 0;
     while (count < rest.size() && rest[count].identity == identity) ++count;
     return std::exchange(rest, rest.subspan(count)).first(count);
 }
 
-/// Returns true if deliveries lead from one topic to the other.
+/// Returns true if a chain of deliveries leads from the topic `from` to the topic `to`.
 bool leads_to(const std::string& from, const std::string& to, const std::vector<Delivery>& all) {
     std::set<std::string> reached{from};
     for (std::size_t round = 0; round < all.size(); ++round) {
@@ -43,7 +43,7 @@ bool leads_to(const std::string& from, const std::string& to, const std::vector<
     return reached.contains(to);
 }
 
-/// Decides whether an input of a delivery must have its output by the end of the run.
+/// Decides whether an input is due, which means that its output must exist by the end of the run.
 class Deadline {
 public:
     Deadline(const Delivery& delivery, const Traffic& traffic, Items inputs)
@@ -59,7 +59,7 @@ public:
         const bool is_complete = traffic_.history.completed().has_value();
         if (delivery_.from.empty()) return is_complete;
         if (traffic_.is_committed(input, groups_)) return true;
-        // A test may read a few records and exit, unless its scenario says otherwise.
+        // A test may read only a few records and exit, unless the scenario declares the delivery.
         if (!is_complete || delivery_.is_default) return false;
         return could_read_all_ || !traffic_.fetches_of(input).empty();
     }
@@ -71,17 +71,18 @@ private:
     bool could_read_all_ = false;
 };
 
-/// The inputs with one identity, in numbers.
+/// Counts of the inputs that share one identity.
 struct Demand {
-    std::int64_t sends = 0;   // That may have been readable.
-    std::int64_t due = 0;     // Of these.
-    std::int64_t copies = 0;  // That a consumer can have got.
-    bool is_certain = true;   // The final read has found all.
+    std::int64_t sends = 0;   // The sends that may have been readable.
+    std::int64_t due = 0;     // The number of these sends that must have an output.
+    std::int64_t copies = 0;  // The copies that a consumer may have received.
+    bool is_certain = true;   // True if the final read found all of these sends.
 };
 
 Demand demand_of(Items inputs, const Deadline& deadline) {
     Demand demand;
-    const Item* counted = nullptr;  // The copies of a send follow each other.
+    // The last counted copy. All copies of one send are adjacent in `inputs`.
+    const Item* counted = nullptr;
     for (const Item& each : inputs) {
         demand.copies += each.presence <= Presence::kCut ? 1 : 0;
         if (!may_be_readable(each) || (counted && counted->event == each.event)) continue;
@@ -126,9 +127,10 @@ public:
     }
 
 private:
-    /// The outputs with one identity that belong to other deliveries into the topic.
+    /// For one identity, the number of outputs that belong to other deliveries into the same topic.
     struct Share {
-        std::int64_t least = 0;  // Only of those before this one, so that a loss counts once.
+        /// The minimum. It includes only earlier deliveries, so that each loss is counted once.
+        std::int64_t least = 0;
         std::int64_t most = 0;
     };
 
@@ -136,9 +138,11 @@ private:
         return delivery_.from.empty() ? inputs_.empty() : delivery_.to.empty() && outputs_.empty();
     }
 
-    /// A group may begin where it likes, unless its scenario says that it processes all records.
+    /// Drops the inputs before the group's start position. A group may start at any offset, unless
+    /// the scenario says that the group processes all records.
     void drop_before_start() {
-        std::map<std::uint32_t, std::int64_t> first;  // By partition.
+        // The offset of the first output, by partition.
+        std::map<std::uint32_t, std::int64_t> first;
         for (const Item& each : outputs_) first.emplace(each.partition, each.offset);
         std::erase_if(inputs_, [&](const Item& each) {
             const auto start = first.find(each.partition);
@@ -150,7 +154,8 @@ private:
     void add_share_of(const Delivery& other, const std::vector<Delivery>& all) {
         if (other.to.empty() || other.to != delivery_.to || other.from == delivery_.from) return;
         if (!sources_.insert(other.from).second) return;
-        // Accepted IDs, and the topics of one chain, may be the same records as these inputs.
+        // The other delivery may have the same input records as this delivery. This happens if it
+        // starts from accepted IDs, or if both input topics are in one chain.
         const bool is_separate = !other.from.empty() &&
                                  !leads_to(other.from, delivery_.from, all) &&
                                  !leads_to(delivery_.from, other.from, all);
@@ -184,7 +189,7 @@ private:
         std::int64_t allowed = demand.copies + share.most;
         if (delivery_.from.empty()) {
             allowed = std::max<std::int64_t>(1, share.most);
-            // A repetition needs no report.
+            // A repetition can be detected even if the application wrote no report.
             if (arrived > (lacks_report() ? 0 : allowed)) demand.sends = 1;
         }
         if (demand.sends == 0) {
@@ -220,7 +225,7 @@ private:
         if (!first || one.outputs[1].event < first->outputs[1].event) first = std::move(one);
     }
 
-    /// Requires: an output was readable, and no input.
+    /// Requires: At least one output was readable, and no input was readable.
     void add_if_aborted(Items inputs, Items outputs) {
         CHECKER_ASSERT(std::ranges::any_of(outputs, was_readable), "an output was readable");
         const auto input = std::ranges::find(inputs, Presence::kAborted, &Item::presence);
@@ -239,7 +244,8 @@ private:
             found_.first_lost = std::move(one);
     }
 
-    /// Each record without identity, and each damaged line, can be the one that explains a case.
+    /// Reduces the counts to allow for records without an identity and for damaged report lines.
+    /// Each such record or line may explain one apparent violation.
     void allow_for_blind(std::int64_t blind_inputs, std::int64_t blind_outputs) {
         has_blind_ = blind_inputs + blind_outputs > 0;
         if (delivery_.to.empty()) blind_outputs += traffic_.history.damaged_lines();
@@ -316,7 +322,7 @@ private:
             of_loss = fmt::format("{} of {} records were deleted, or unreadable at the end",
                                   sum_.unchecked, sum_.records);
         }
-        // A trial that was cut short must not hold, even if it allows losses.
+        // A run that ended early must not pass, even if the delivery allows losses.
         const bool is_cut_short = lacks_input || (sum_.behind > 0 && !is_complete);
         if (is_cut_short && !delivery_.at_least_once) of_repeat = of_loss;
         if (may_repeat_)
@@ -329,7 +335,7 @@ private:
     std::vector<Item> inputs_;
     const std::vector<Item> outputs_;
     const Deadline deadline_;
-    std::set<std::string> sources_;         // Of `shares_`.
+    std::set<std::string> sources_;         // The input topics that are counted in `shares_`.
     std::map<std::int64_t, Share> shares_;  // By identity.
     Comparison found_{{delivery_.from, delivery_.to, delivery_.group,
                        !delivery_.at_most_once   ? "at-least-once"
@@ -337,8 +343,8 @@ private:
                                                  : "at-most-once"}};
     DeliverySummary& sum_ = found_.summary;
     const Item* first_blind_ = nullptr;
-    const Item* first_stranger_ = nullptr;  // An output without input.
-    std::int64_t demanded_ = 0;             // The inputs with an identity.
+    const Item* first_stranger_ = nullptr;  // The first output that has no input.
+    std::int64_t demanded_ = 0;             // The number of inputs that have an identity.
     bool has_blind_ = false;
     bool may_repeat_ = false;
 };
@@ -353,7 +359,7 @@ Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
     const auto found = std::ranges::find_if(lost.outputs, [&](const Item& each) {
         if (!each.send.known()) return false;
-        // With acks=0 nobody has promised anything, and a transaction may have been aborted.
+        // A send with acks=0 has no guarantee, and a transactional send may have been aborted.
         const state::Send send = traffic.book.sends().at(each.send);
         return send.acks != 0 && traffic.book.record_index().is_lost(each.send) &&
                (send.transaction == state::kNoNumber ||

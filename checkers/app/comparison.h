@@ -9,35 +9,40 @@
 
 namespace assize::checkers::app {
 
-/// The inputs and outputs with one identity.
+/// An input and the outputs that have the same identity.
 struct Case {
-    Item input;  // For a delivery without a report, the first output.
+    Item input;  // If the application reported no inputs, this is the first output instead.
     std::vector<Item> outputs;
 };
 
 /// The result of one delivery.
 struct Comparison {
-    DeliverySummary summary;                        // Without causes.
-    std::optional<Case> first_lost = std::nullopt;  // Of those lost by the application, if any.
+    DeliverySummary summary;  // The causes in the summary are not filled in.
+    /// The first lost input. Inputs that the application lost take priority.
+    std::optional<Case> first_lost = std::nullopt;
     std::optional<Case> first_repeated = std::nullopt;
-    /// Identities with outputs that the input has only in aborted transactions (Adya's G1a).
+    /// The number of identities that have an output although all their inputs are in aborted
+    /// transactions (Adya's anomaly G1a).
     std::int64_t aborted = 0;
     std::optional<Case> first_aborted = std::nullopt;
-    /// The reasons why a guarantee without a violation is undecided. Empty: it held.
+    /// The reasons why a guarantee is undecided although no violation was found. An empty string
+    /// means that the guarantee held.
     std::string doubt_of_loss = {};
     std::string doubt_of_repeat = {};
 };
 
-/// Counts the inputs of a delivery that have no output, or too many (docs/applications.md).
+/// Counts the inputs of a delivery that have no output or too many outputs (docs/applications.md).
 ///
-/// An identity belongs in the output once for each send that has it in the input, and may be there
-/// once for each copy in the log. An input without output is lost only if none can come any more:
-/// its group has committed an offset past it, or the application has done all its work.
-/// Requires: `delivery` is one of `all`.
+/// An identity must appear in the output once for each send that wrote it to the input. The
+/// identity may appear once for each copy in the input log. An input without an output counts as
+/// lost only if the output can no longer arrive. This is true if the group has committed an offset
+/// past the input, or if the application has finished all its work.
+/// Requires: `delivery` is an element of `all`.
 Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
                    const Traffic& traffic);
 
-/// Returns the output that a broker had acknowledged and that is in no log, or null.
+/// Returns an output that a broker acknowledged but that is missing from all logs. Returns null if
+/// the case has no such output.
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic);
 
 }  // namespace assize::checkers::app

@@ -4,7 +4,7 @@
 
 namespace assize::checkers::app {
 
-/// An instant of a session, and its last event so far.
+/// A time in a session, together with the last event up to that time.
 struct Moment {
     sim::Instant at = sim::Instant::origin();
     sim::EventId event{0};

@@ -144,7 +144,8 @@ private:
     }
 
     std::string why_unsent() {
-        // The report is read a moment after it was written, so a stop can precede its last lines.
+        // Assize reads a report line shortly after the application wrote the line. The stop of a
+        // copy can therefore appear before the last lines of that copy.
         constexpr sim::Duration kMoment = sim::Duration::seconds(1);
         const AppHistory& history = traffic_.history;
         const sim::Instant at =
@@ -172,7 +173,7 @@ private:
                "accept a record only after its acknowledgement";
     }
 
-    /// `commit` is the first one past the input, or kNoEvent.
+    /// `commit` is the first commit of an offset past the input, or kNoEvent.
     std::string why_passed(sim::EventId commit) {
         verdict_.observed = commit == kNoEvent ? "none until the end of the application"
                                                : "none, and an offset past it is committed";
@@ -208,7 +209,8 @@ private:
             stop->what, advice, kGuess);
     }
 
-    /// Returns the first commit past the input, and notes the next one with another offset.
+    /// Returns the first commit of an offset past the input. Also records the next commit that has
+    /// a different offset.
     sim::EventId add_commit() {
         const std::vector<std::uint32_t> groups = traffic_.groups_of(delivery_);
         if (input_.partition == kNoNumber || !traffic_.is_committed(input_, groups))
@@ -296,9 +298,9 @@ private:
         return true;
     }
 
-    // --- Parts of both.
+    // --- Helpers for both losses and repetitions.
 
-    /// Returns null if no copy has stopped between the two events.
+    /// Returns null if no copy of the application stopped between the two events.
     const AppHistory::Stop* first_stop_between(sim::EventId after, sim::EventId before) const {
         for (const AppHistory::Stop& each : traffic_.history.stops()) {
             if (each.moment.event > after && each.moment.event < before) return &each;

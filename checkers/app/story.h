@@ -7,8 +7,9 @@
 
 namespace assize::checkers::app {
 
-/// Fill in the summary, expected, observed, witness and subjects of a case. Return its likely cause
-/// with the remedy, as a sentence. They decide nothing.
+/// These functions describe a case in `verdict`: they fill in the summary, the expected and
+/// observed values, the witness and the subjects. They return a sentence with the likely cause and
+/// its fix. They do not change whether the guarantee held.
 std::string tell_loss(const Case& lost, const Delivery& delivery, const Traffic& traffic,
                       PropertyVerdict& verdict);
 std::string tell_repeat(const Case& repeated, const Delivery& delivery, const Traffic& traffic,

@@ -13,7 +13,8 @@ namespace assize::checkers::app {
 
 namespace {
 
-/// Offsets beyond 2^40 share an identity, which no record of a run has.
+/// Returns the identity for a partition and an offset. All offsets beyond 2^40 share one identity,
+/// but no run has such an offset.
 std::int64_t identity_of_place(std::uint32_t partition, std::int64_t offset) {
     constexpr std::int64_t kOffsets = std::int64_t{1} << 40;
     constexpr std::uint32_t kPartitions = 1 << 22;
@@ -98,7 +99,8 @@ std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& 
                 item.partition = at.partition;
                 item.written = at.written;
                 item.offset = at.offset;
-                // A line cannot tell the topics of one name apart.
+                // A report line cannot distinguish a deleted topic from a new topic with the same
+                // name.
                 const std::uint32_t latest = book.find_partition(book.partition_name(at.partition));
                 if (!delivery.group.empty()) item.identity = identity_of_place(latest, at.offset);
                 items.push_back(item);
@@ -115,7 +117,8 @@ Presence Traffic::presence_of(const state::RecordLocation& location) const {
     const bool was_read = location.final_read != state::kNoEvent;
     if (fate == state::TransactionFate::kAborted) return Presence::kAborted;
     if (fate == state::TransactionFate::kOpen) {
-        // Without a coordinator, or behind a deletion, a commit may lack its marker.
+        // The marker of a committed transaction may be missing if no coordinator is available, or
+        // if records were deleted.
         return was_read && !run.healing().has_failed() ? Presence::kAborted : Presence::kUnknown;
     }
     if (was_read) return Presence::kPresent;
@@ -128,7 +131,8 @@ std::vector<Fetch> Traffic::fetches_of(const Item& input) const {
     std::vector<Fetch> fetches;
     if (input.partition == state::kNoNumber) return fetches;
     for (const state::ReadSpan* span : spans_[input.partition]) {
-        // The offsets of a real consumer's span increase: each jump begins another.
+        // Binary search works because the offsets in a real consumer's read span increase. Each
+        // jump of the position starts a new span.
         std::size_t low = 0;
         for (std::size_t high = span->deliveries.size() - 1; low < high;) {
             const std::size_t middle = (low + high) / 2;

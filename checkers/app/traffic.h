@@ -13,47 +13,53 @@
 
 namespace assize::checkers::app {
 
-/// A promise of the application.
+/// A delivery guarantee that the application gives.
 struct Delivery {
-    std::string from;  // A topic. Empty: the IDs that were reported as accepted.
-    std::string to;    // A topic. Empty: `group` reports the records as processed.
+    /// The input topic. If empty, the inputs are the IDs that were reported as accepted.
+    std::string from;
+    /// The output topic. If empty, the outputs are the records that `group` reports as processed.
+    std::string to;
     std::string group = {};
     bool at_least_once = true;
     bool at_most_once = true;
-    bool is_default = false;  // It follows from lines of the report, not from the scenario.
+    /// True if the delivery was inferred from the report instead of declared in the scenario.
+    bool is_default = false;
 };
 
 struct AppSetup {
     std::vector<Delivery> deliveries = {};
-    /// By topic, for messages: "key", "json:order.id".
+    /// The part of a record that identifies it, by topic, for example "key" or "json:order.id".
+    /// Messages show this text.
     std::map<std::string, std::string> identities = {};
-    /// The consumers and groups that are simulated, and so no part of the application.
+    /// The simulated consumers and groups. They are not part of the application.
     std::set<std::string> simulated_consumers = {};
     std::set<std::string> simulated_groups = {};
-    /// The topics for which the scenario's producers had more records than they came to send.
+    /// The topics to which the scenario's producers sent only a part of their records.
     std::set<std::string> partly_fed = {};
 };
 
 /// The state of a record at the end of the run, for a reader with read_committed.
 enum class Presence : std::uint8_t {
-    kPresent,    // Also each line of the report.
-    kDeleted,    // It was readable, until retention, compaction or a request deleted it.
-    kUnknown,    // It may be readable: the final read did not reach it.
-    kCut,        // A leader wrote it, and a truncation removed it.
-    kAborted,    // Also if its transaction is still open.
-    kUnwritten,  // It was sent, and is in no log.
+    kPresent,    // The record is readable. Every report line also has this state.
+    kDeleted,    // The record was readable until retention, compaction or a request deleted it.
+    kUnknown,    // The record may be readable, but the final read did not reach it.
+    kCut,        // A leader wrote the record, and a truncation removed it.
+    kAborted,    // The record's transaction was aborted or is still open.
+    kUnwritten,  // The record was sent but is not in any log.
 };
 
-/// An input or an output: a place of a record, a send without one, or a line of the report.
+/// An input or an output of a delivery. An item is a record at one offset, a send that has no
+/// offset, or a line of the report.
 struct Item {
     static constexpr std::int64_t kNoIdentity = -1;
 
-    std::int64_t identity;  // A number of AppHistory; for a group, partition and offset.
+    /// An identity number from AppHistory. For a group, it encodes the partition and the offset.
+    std::int64_t identity;
     Presence presence;
-    sim::EventId event;  // The begin of its send, or its line.
+    sim::EventId event;  // The start of the send, or the event of the report line.
     state::SendRef send = {};
     std::uint32_t partition = state::kNoNumber;
-    std::uint32_t written = state::kNoNumber;  // In Logs::written().
+    std::uint32_t written = state::kNoNumber;  // An index into Logs::written().
     std::int64_t offset = state::kNoOffset;
 };
 
@@ -63,35 +69,37 @@ struct Fetch {
     state::SendRef send;
 };
 
-/// The records that a real application was given and has produced, from the ledger and the history.
-/// Requires: the arguments outlive this object, and see no more facts.
+/// The records that a real application has consumed and produced, according to the ledger and the
+/// AppHistory.
+/// Requires: The arguments outlive this object and receive no more events.
 class Traffic {
 public:
     Traffic(const AppSetup& app_setup, const AppHistory& app_history, const RunState& run_state);
 
-    /// Return the items of a delivery, sorted by identity, then by time.
+    /// These functions return the items of a delivery, sorted by identity and then by time.
     std::vector<Item> inputs_of(const Delivery& delivery) const;
     std::vector<Item> outputs_of(const Delivery& delivery) const;
 
-    /// Returns all fetches of the offset of an input, in the order of time.
+    /// Returns all fetches that returned the offset of `input`, in chronological order.
     std::vector<Fetch> fetches_of(const Item& input) const;
     /// Returns the read spans of real consumers in a partition.
     const std::vector<const state::ReadSpan*>& spans_of(std::uint32_t partition) const {
         return spans_[partition];
     }
-    /// Returns the group of a delivery; else the real groups with offsets in its input topic.
+    /// Returns the group that the delivery names. If the delivery names no group, returns the real
+    /// groups that have committed offsets for the input topic.
     std::vector<std::uint32_t> groups_of(const Delivery& delivery) const;
-    /// Returns true if the last offset of each of these groups is past the input.
+    /// Returns true if the last committed offset of every group in `groups` is past the input.
     bool is_committed(const Item& input, const std::vector<std::uint32_t>& groups) const;
 
-    /// Return the topics of real clients, in the order of their first use.
+    /// These functions return the topics that real clients used, in the order of first use.
     std::vector<std::string> topics_read() const;
     std::vector<std::string> topics_written() const;
     /// Returns a delivery if the traffic looks like a pipeline: after real consumers have started
     /// to read one topic, real producers write about as many records to a topic that they do not
     /// read. Internal topics, such as _schemas and those of Kafka Streams, do not count.
     std::optional<Delivery> apparent_pipeline() const;
-    /// Returns "orders-0@41", or "shop/41" for a send without a place.
+    /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;
 
     const AppSetup& setup;

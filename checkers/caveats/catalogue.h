@@ -6,7 +6,7 @@
 
 namespace assize::checkers {
 
-/// Each caveat is defined in the file of its name.
+/// Each caveat is defined in its own file in catalogue/. The file is named after the caveat.
 extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, kAssignmentSentOnce,
     kAssignmentTakenLate, kAutoCommitSkipsUnvalidatedPosition, kClockJump, kCommitAfterLeaving,
     kCommitWithoutLeaderEpoch, kCompactedLogKeepsOneBatch, kCompactedProducerTruncated,

@@ -5,7 +5,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// The longest pause between two attempts of a node to connect.
+/// The longest backoff between two connection attempts of a node.
 constexpr sim::Duration kLongestBackoff = sim::Duration::seconds(10);
 
 void observe_access_refused(Observation& seen) {

@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the event from which on the last position of a read span may have awaited its validation
-/// (KIP-320): the request, or else an election whose leader the consumer may not have reached.
+/// Returns the event since which the consumer may have been waiting to validate the last position
+/// of a read span (KIP-320). This event is the validation request. If the consumer sent no request,
+/// the event is the election of a leader that the consumer may not have reached.
 std::optional<sim::EventId> validation_at_end(const Observation& seen,
                                               const state::ReadSpan& read_span) {
     const state::Ledger& ledger = seen.ledger();

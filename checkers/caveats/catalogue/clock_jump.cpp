@@ -15,7 +15,7 @@ void add_early_deletions(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         for (const Deletion& each : seen.run().white_box().retention().of(partition)) {
             if (each.is_due || each.early_because.empty()) continue;
-            // The log start moves right before the segment is deleted.
+            // The log start offset advances just before the segment is deleted.
             const std::uint32_t number = seen.ledger().find_partition(partition);
             const auto* moved = seen.ledger().logs().at(number).deletion_of(each.begin);
             seen.add(Anomalies::all().without(kStuckClients),
@@ -27,7 +27,8 @@ void add_early_deletions(Observation& seen) {
     }
 }
 
-/// A cleaner measures delete.retention.ms by its wall clock. Any broker may have been a replica.
+/// The log cleaner measures delete.retention.ms with the broker's wall clock. Any broker may have
+/// been a replica, so the clock jumps of all brokers count.
 void add_early_tombstones(Observation& seen) {
     if (!seen.wants(kOfMissingTombstones)) return;
     sim::Duration jumps = sim::Duration::zero();
@@ -51,8 +52,8 @@ void add_early_tombstones(Observation& seen) {
     }
 }
 
-/// A coordinator stores the times of assignments and of transactions by its wall clock, and acts
-/// only after that time. It may have been any replica of its log.
+/// A coordinator stores wall-clock timestamps for assignments and transactions, and does not act
+/// before the stored time. Any replica of the coordinator's log may have been the coordinator.
 std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::string& log,
                                          std::string_view setting, sim::Duration late_by) {
     const PartitionShadow* logs = seen.losses().logs_of(log);
@@ -71,7 +72,7 @@ void add_late_coordinators(Observation& seen) {
     const Healing& healing = seen.run().healing();
     const sim::Duration waited = healing.consumers_awaited_for;
     for (const std::string& group : seen.groups()) {
-        // An assignment just before the end of the wait leaves no time to read.
+        // If the assignment comes just before the wait ends, the group has no time to read.
         constexpr sim::Duration kTimeToRead = sim::Duration::seconds(10);
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
         const sim::Duration late_by =
@@ -89,7 +90,8 @@ void add_late_coordinators(Observation& seen) {
     }
 }
 
-/// Healing does not set clocks back. Source: KIP-937; KIP-1030 for the limit.
+/// Timestamps can stay invalid after the faults, because healing does not set clocks back.
+/// Source: KIP-937; KIP-1030 for the limit.
 void add_invalid_timestamps(Observation& seen) {
     constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
     for (const std::string& producer : seen.trackers().client_failures.with_invalid_timestamps) {

@@ -12,7 +12,8 @@ bool commits_leader_epoch(const Observation& seen, const std::string& name) {
     return !consumer || !consumer->membership || consumer->membership->commits_leader_epoch;
 }
 
-/// A worker without the epochs of its results cannot tell that a broker is out of date.
+/// A worker that does not know the leader epochs of its results cannot detect that a broker is out
+/// of date.
 void add_partial_restores(Observation& seen) {
     for (const GroupDelivery::Part* part : seen.parts()) {
         if (!part->wrong_folds.first) continue;

@@ -8,15 +8,15 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the compaction that may have removed a refused batch before the refusing broker copied
-/// it.
+/// Returns the compaction that may have removed a rejected batch before the broker that rejected
+/// the batch had copied it.
 std::optional<sim::EventId> cleaning_before_copy(const state::Logs& logs,
                                                  const state::OutOfOrder& refusal) {
     const auto refused =
         std::ranges::find(logs.written(), refusal.batch, &state::WrittenBatch::sent);
     if (refused == logs.written().end()) return std::nullopt;
     const state::Logs::Partition& log = logs.partitions()[refused->partition];
-    // The same broker has another log after a reassignment, or with a new disk.
+    // A broker also has to copy the log again after a reassignment or a disk replacement.
     const bool is_copy = refused->broker != refusal.broker ||
                          refused->written < log.replicas.at(refused->broker).created;
     const auto cleaning = log.cleanings.upper_bound(refused->base);

@@ -6,7 +6,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// The errors of poll() that last until a setting or the application is changed.
+/// The errors of poll() that persist until the user changes a setting or the application.
 constexpr std::string_view kLastingErrors =
     "GROUP_MAX_SIZE_REACHED INCONSISTENT_GROUP_PROTOCOL INVALID_REGULAR_EXPRESSION "
     "OFFSET_OUT_OF_RANGE UNSUPPORTED_ASSIGNOR";

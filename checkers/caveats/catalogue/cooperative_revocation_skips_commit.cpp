@@ -7,8 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A member commits automatically before it joins. With the cooperative protocol it goes on
-/// reading, and learns only at the end of the rebalance which partitions it has to revoke.
+/// A member auto-commits before it joins the group. With the cooperative protocol, the member then
+/// continues to read. It learns which partitions it must revoke only at the end of the rebalance.
 void observe_cooperative_revocation_skips_commit(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         if (each->kind != CauseKind::kMovedBeforeCommit) continue;

@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// An operation of LogDirectoryFailed that depends on the content of a kind of file.
+/// A kind of file, and an operation (as named in LogDirectoryFailed) that depends on its content.
 struct UseOfFile {
     std::string_view path_ends_with;
     std::string_view operation_starts_with;

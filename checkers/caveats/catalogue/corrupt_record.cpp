@@ -11,8 +11,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Followers ask for the record again for ever, and may leave and join the ISR meanwhile. Kafka
-/// neither repairs it nor gives up the leadership.
+/// Followers fetch the corrupt record again and again, and may leave and rejoin the ISR meanwhile.
+/// Kafka does not repair the record, and the broker remains the leader.
 void add_corrupt_leaders(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         const auto damage = damage_at_leader(partition, seen.run());
@@ -20,7 +20,7 @@ void add_corrupt_leaders(Observation& seen) {
         const Cause cause = seen.after_healing(*damage + ", so no follower can copy that record");
         add_impaired(seen, partition, cause);
         if (seen.losses().in_force(partition)->min_isr > 1) add_unwritable(seen, partition, cause);
-        // A worker reads the results before it goes on.
+        // A pipeline worker must read the output topic before it continues.
         for (const PipelineSetup& pipeline : seen.setup().pipelines) {
             if (pipeline.output == topic_of(partition))
                 add_stuck_group(seen, pipeline.group, cause);
@@ -49,13 +49,15 @@ void add_corrupt_followers(Observation& seen) {
     }
 }
 
-/// The leader takes the transaction of a marker for open, or lets the next marker end it.
+/// A leader that misses a marker treats the transaction as open, or lets the next marker end the
+/// transaction.
 void add_unread_marker(Observation& seen, const state::WrittenBatch& marker, const Cause& cause) {
     const state::Logs& logs = seen.ledger().logs();
     const std::string& partition = seen.ledger().partition_name(marker.partition);
     for (const state::Logs::OpenedTransaction& each :
          logs.partitions()[marker.partition].transactions) {
-        // A recovery cuts a damaged marker off, and the coordinator may write it again.
+        // Log recovery truncates a damaged marker, and the coordinator may then write the marker
+        // again.
         const state::WrittenBatch* last =
             each.marker == state::kNoNumber ? nullptr : &logs.written()[each.marker];
         const bool is_like_last =

@@ -5,8 +5,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// No checksum covers the base offset of a batch, so a consumer can get a record at an offset at
-/// which no leader has written it, and again at its own.
+/// The checksum does not cover the base offset of a batch. A consumer can therefore receive a
+/// record twice: once at an offset where no leader wrote the record, and once at the correct
+/// offset.
 void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
                                   const Cause& cause) {
     const auto is_invented = [&](const state::RecordLocation& at) {
@@ -20,8 +21,9 @@ void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
     }
 }
 
-/// A producer believes the throttle time of a response, and sends nothing to that broker until it
-/// is over. Its sends must still end in time. Source: NetworkClient.maybeThrottle.
+/// A producer trusts the throttle time in a response, and sends nothing to that broker until the
+/// time has passed. The producer's sends must still complete on time.
+/// Source: NetworkClient.maybeThrottle.
 void add_throttled_sends(Observation& seen, const std::string& producer, const Cause& cause) {
     for (const std::string& partition : seen.run().partitions())
         seen.add({Anomaly::kLateSend}, {.partition = partition, .client = producer}, cause);

@@ -4,7 +4,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// Record batches have a checksum. High watermarks, offsets and epochs are believed.
+/// Record batches have a checksum, but nodes accept high watermarks, offsets and epochs unchecked.
 void observe_damaged_node_message(Observation& seen) {
     for (const DamagedMessages::Message& each : seen.trackers().damaged_messages.all()) {
         if (!seen.setup().is_node(each.sender) || !seen.setup().is_node(each.receiver)) continue;

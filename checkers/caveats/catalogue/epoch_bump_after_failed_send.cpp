@@ -11,8 +11,8 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
         const std::uint32_t producer = each.duplicate.send.producer;
         const ProducerSetup* setup = seen.setup().producer(sends.producer_name(producer));
         if (setup && setup->is_real) {
-            // Its requests do not show a send that timed out. Unless a leader refused a sequence,
-            // it has no other reason for a new epoch.
+            // The requests of a real producer do not show that a send timed out. But a timeout is
+            // the only reason for a new epoch, unless a leader rejected a sequence number.
             if (each.first.sent == state::kNoNumber || !refusals_of(seen.ledger(), each).empty())
                 continue;
             add_epoch_bump(seen, each,

@@ -6,8 +6,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns true if a send failed by delivery.timeout.ms, and not because its last request timed
-/// out. Only then do later batches keep their sequence numbers. Source: Kafka, Sender.failBatch.
+/// Returns true if a send failed because delivery.timeout.ms expired, and not because its last
+/// request timed out. Later batches keep their sequence numbers only in this case.
+/// Source: Kafka, Sender.failBatch.
 bool has_expired(const Observation& seen, state::SendRef ref) {
     const state::Ledger& ledger = seen.ledger();
     if (ledger.word(ledger.sends().at(ref).error) != "REQUEST_TIMED_OUT") return false;
@@ -16,8 +17,9 @@ bool has_expired(const Observation& seen, state::SendRef ref) {
     return !producer || !batch || batch->waited < producer->request_timeout;
 }
 
-/// Returns true if the producer had the same epoch for the later transaction, although a batch of
-/// the first one failed. It asks for no new one after a failure during a commit.
+/// Returns true if the producer used the same epoch for the transaction `later`, although a batch
+/// of the earlier transaction failed. A producer does not request a new epoch if the failure
+/// happens during a commit.
 /// Source: Kafka, TransactionManager.maybeTransitionToErrorState.
 bool keeps_epoch(const Observation& seen, const state::Send& failed, std::uint32_t later) {
     if (failed.transaction == later) return true;

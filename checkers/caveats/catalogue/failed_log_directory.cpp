@@ -9,8 +9,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The broker reports the failure, and the controller replaces it as the leader of the replicas in
-/// that directory. So a partition that it still leads has another cause.
+/// The broker reports the failed directory, and the controller elects other leaders for the
+/// partitions in that directory. If the broker still leads a partition, a problem of that partition
+/// therefore has another cause.
 void add_offline_replicas(Observation& seen, const std::string& node, const Cause& cause) {
     seen.add({Anomaly::kNoRecovery}, {.node = node}, cause);
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == node; };

@@ -10,8 +10,9 @@ namespace {
 constexpr const char* kTookLaterBatch =
     "the log had no batch from the producer, and accepted a later batch before an earlier one";
 
-/// If the later batch is acknowledged, the earlier one is never the next in sequence. Its producer
-/// then retries it in the same epoch until it expires. Source: TransactionManager.canRetry.
+/// Once the later batch is acknowledged, the earlier batch can never be next in sequence. The
+/// producer then retries the earlier batch in the same epoch until the batch expires.
+/// Source: TransactionManager.canRetry.
 void add_expired_sends(Observation& seen, const state::OutOfOrder& refusal) {
     const state::Ledger& ledger = seen.ledger();
     const auto& sent = ledger.sends().batches();

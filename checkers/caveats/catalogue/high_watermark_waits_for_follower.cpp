@@ -9,9 +9,10 @@ namespace assize::checkers {
 
 namespace {
 
-/// A leader also waits for a follower outside of the ISR that has caught up recently, by its wall
-/// clock. It computes the high watermark again only after an append, a fetch from a new offset, or
-/// a new ISR. A coordinator answers only when all its records are committed.
+/// The high watermark also waits for a follower outside the ISR if the follower caught up recently,
+/// according to the leader's wall clock. The leader recomputes the high watermark only after an
+/// append, a fetch from a new offset, or an ISR change. A coordinator responds only when all its
+/// records are committed.
 void observe_high_watermark_waits_for_follower(Observation& seen) {
     for (const std::string& group : seen.groups()) {
         const std::string partition = seen.run().offsets_partition_of(group);

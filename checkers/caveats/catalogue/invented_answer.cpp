@@ -1,5 +1,6 @@
-// Only an answer that contradicts what happened is a cause. One that Kafka could have given, such
-// as a refusal of a request that was not executed, explains nothing: clients must cope with it.
+// An injected error is a cause only if the error contradicts what really happened. Clients must
+// handle every response that Kafka could have sent, such as the rejection of a request that was not
+// executed. Such a response therefore explains no violation.
 
 #include <fmt/format.h>
 
@@ -16,7 +17,7 @@ namespace {
 
 using InventedError = InventedErrors::Answer;
 
-/// The errors of Produce that Kafka also gives for a batch that it has written.
+/// The Produce errors that Kafka can return even though it has written the batch.
 constexpr std::string_view kErrorsAfterAppend =
     "DUPLICATE_SEQUENCE_NUMBER KAFKA_STORAGE_ERROR NOT_ENOUGH_REPLICAS_AFTER_APPEND "
     "NOT_LEADER_OR_FOLLOWER REQUEST_TIMED_OUT UNKNOWN_SERVER_ERROR UNKNOWN_TOPIC_OR_PARTITION";
@@ -34,7 +35,8 @@ Cause cause_in(const InventedError& answer, std::string_view truth) {
             {{answer.invented, "the invented answer"}}};
 }
 
-/// Calls `visit` with each batch that waited for a response of that partition at the time.
+/// Calls `visit` for each batch of the partition that was waiting for a response when the error was
+/// injected.
 template <class Visit>
 void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& answer, Visit visit) {
     const std::uint32_t producer = ledger.sends().find_producer(answer.client);
@@ -46,7 +48,7 @@ void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& an
     }
 }
 
-/// The transaction of a send, and the input of a pipeline that it is the result of.
+/// Applies `cause` to the send's transaction, and to the pipeline input that produced the send.
 void add_uses_of_send(Observation& seen, state::SendRef send, const Cause& cause) {
     add_broken_transaction(seen, seen.ledger().sends().at(send).transaction, cause);
     for (const Incident* incident : seen.incidents()) {
@@ -54,8 +56,8 @@ void add_uses_of_send(Observation& seen, state::SendRef send, const Cause& cause
     }
 }
 
-/// After a retriable error the producer sends the same batch again, so nothing but the result that
-/// it reports may be wrong. After any other it may split the batch, or use new sequence numbers.
+/// After a retriable error, the producer resends the same batch, so only the reported result can be
+/// wrong. After any other error, the producer may split the batch or use new sequence numbers.
 void add_denied_write(Observation& seen, const InventedError& answer) {
     if (names_in(kErrorsAfterAppend).contains(answer.error)) return;
     if (answer.is_retriable && answer.replaced.empty()) return;
@@ -86,7 +88,7 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
     });
 }
 
-/// The producer takes the error for an acknowledgement without an offset.
+/// The producer treats the error as an acknowledgement without an offset.
 void add_pretended_write(Observation& seen, const InventedError& answer) {
     const state::Ledger& ledger = seen.ledger();
     const Cause cause = cause_in(answer, "although the records were not written");
@@ -103,14 +105,14 @@ void add_pretended_write(Observation& seen, const InventedError& answer) {
     });
 }
 
-/// Returns the position that a consumer had before the turn of that index.
+/// Returns the position that the consumer had before the position change `span.turns[turn]`.
 std::int64_t position_before(const state::ReadSpan& span, std::size_t turn) {
     const std::size_t deliveries = span.turns[turn].index;
     if (turn > 0 && span.turns[turn - 1].index == deliveries) return span.turns[turn - 1].position;
     return deliveries > 0 ? span.deliveries[deliveries - 1].offset + 1 : span.from;
 }
 
-/// Covers the records between the position of the consumer and the one that it is reset to.
+/// Explains violations for the records between the consumer's positions before and after the reset.
 void add_false_reset(Observation& seen, const InventedError& answer) {
     const state::Ledger& ledger = seen.ledger();
     const Cause cause = cause_in(answer, "so the consumer reset a valid position");
@@ -122,7 +124,7 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
         const auto turn = std::ranges::upper_bound(span.turns, answer.received, {},
                                                    &state::ReadSpan::Turn::event);
         if (turn == span.turns.end() || turn->reason != model::PositionReason::kReset) continue;
-        // A consumer that read on has ignored the answer, and the reset has another cause.
+        // If the consumer continued to read, it ignored the error, so the reset has another cause.
         if (turn->index > 0 && span.deliveries[turn->index - 1].event > answer.received) continue;
         const std::int64_t before =
             position_before(span, static_cast<std::size_t>(turn - span.turns.begin()));
@@ -137,7 +139,7 @@ void add_false_reset(Observation& seen, const InventedError& answer) {
     }
 }
 
-/// Returns true if a replica has a batch that was written after the answer arrived.
+/// Returns true if the broker's replica has a batch that was written after the response arrived.
 bool has_fetched_since(const state::Ledger& ledger, std::int32_t broker,
                        const InventedError& answer) {
     const std::uint32_t partition = ledger.find_partition(answer.partition);
@@ -147,7 +149,8 @@ bool has_fetched_since(const state::Ledger& ledger, std::int32_t broker,
            ledger.logs().written()[replica->second.held.back()].written > answer.received;
 }
 
-/// A follower that is told of a newer leader epoch waits for it, and drops out of the ISR.
+/// If a response says that a newer leader epoch exists, the follower waits for that epoch and drops
+/// out of the ISR.
 void add_fenced_follower(Observation& seen, const InventedError& answer) {
     const LossOracle::PartitionState* state = seen.losses().in_force(answer.partition);
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == answer.client; };

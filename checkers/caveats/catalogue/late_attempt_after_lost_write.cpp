@@ -13,7 +13,7 @@ void observe_late_attempt_after_lost_write(Observation& seen) {
         const state::WrittenBatch& late = ledger.logs().written()[each.earlier_at.written];
         const auto epoch = epoch_of(
             ledger, location_of(ledger, each.earlier, send.partition, send.offset).written);
-        // With idempotence the log has to refuse the attempt.
+        // If the producer is idempotent, the log must reject the late attempt.
         const bool may_be_lost =
             send.acks == 1 ||
             (late.producer_id < 0 && epoch &&

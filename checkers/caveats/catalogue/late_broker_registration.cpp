@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A session begins with the first heartbeat. Without one, a controller accepts a registration with
-/// any other incarnation id. The running process never registers again.
+/// A broker's session starts with its first heartbeat. While the broker has no session, the
+/// controller accepts a registration with any other incarnation id. The running broker process
+/// never registers again.
 void observe_late_broker_registration(Observation& seen) {
     const NodeFailures& failures = seen.trackers().node_failures;
     for (const auto& [name, node] : failures.nodes()) {

@@ -9,8 +9,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns true if the producer of a request had begun another transaction in the same epoch before
-/// an event.
+/// Returns true if the producer that sent `request` had started another transaction in the same
+/// epoch before `event`.
 bool is_of_earlier_transaction(const state::Transactions& transactions,
                                const state::EndRequest& request, sim::EventId event) {
     const std::vector<state::Transaction>& all = transactions.all();
@@ -22,7 +22,7 @@ bool is_of_earlier_transaction(const state::Transactions& transactions,
                        });
 }
 
-/// The first EndTxn that arrives while a transaction is ongoing decides it.
+/// The first EndTxn request that arrives during a transaction decides the transaction's outcome.
 void observe_late_end_txn(Observation& seen) {
     const state::Transactions& transactions = seen.ledger().transactions();
     for (const TransactionRequests::Decision& decision :

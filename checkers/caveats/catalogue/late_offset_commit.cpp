@@ -7,7 +7,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// An offset that arrives after the end of its transaction is another cause.
+/// This caveat does not cover an offset that arrives after the end of its transaction.
 bool is_late(const state::Commits::OfPartition& commits, const state::CommittedOffset& offset,
              const state::CommittedOffset& newer) {
     return commits.is_overtaken(offset, commits.request_of(newer)) &&

@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the cause, if something of a transaction was written after its end.
+/// Returns a cause if a write that belongs to a transaction happened after the transaction ended.
 std::optional<Cause> late_write(const Observation& seen, std::uint32_t transaction,
                                 sim::EventId written, std::string_view what) {
     if (transaction == state::kNoNumber) return std::nullopt;
@@ -31,7 +31,8 @@ void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset
         ledger.commits()
             .find(ledger.find_group(pending.group), ledger.find_partition(pending.partition))
             .requests;
-    std::uint32_t transaction = state::kNoNumber;  // The last one that had asked for the offset.
+    // The last transaction that requested a commit of this offset.
+    std::uint32_t transaction = state::kNoNumber;
     std::int64_t highest = pending.offset;
     for (const state::CommitRequest& each : requests) {
         if (each.transaction == state::kNoNumber || pending.event < each.began) continue;
@@ -43,7 +44,7 @@ void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset
     const auto cause = late_write(seen, transaction, pending.event, "an offset");
     if (!cause) return;
     add_broken_transaction(seen, transaction, *cause);
-    // It replaces the offsets that were sent since.
+    // The late offset overwrites the offsets that were sent after it.
     seen.add({Anomaly::kRepeatedProcessing, Anomaly::kCommitRegression},
              {.partition = pending.partition,
               .offsets = {pending.offset, highest},

@@ -8,14 +8,15 @@ namespace assize::checkers {
 
 namespace {
 
-/// The limit of requests in flight is for one connection: a new leader gets more while the old one
-/// is silent.
+/// The limit on in-flight requests applies to each connection. A producer can therefore send more
+/// requests to a new leader while the old leader does not respond.
 bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
     constexpr std::size_t kBatchesRetained = 5;
     const auto& written = ledger.logs().written();
     const auto refused = std::ranges::find(written, refusal.batch, &state::WrittenBatch::sent);
     if (refused == written.end() || refused->broker == refusal.broker) return false;
-    std::set<std::int64_t> later;  // By first sequence number: a retry counts once.
+    // The base sequence numbers of the later batches. A set counts a retried batch only once.
+    std::set<std::int64_t> later;
     for (const state::WrittenBatch& each : batches_like(ledger, *refused)) {
         const bool is_later = each.producer_epoch == refused->producer_epoch &&
                               each.base_sequence > refused->base_sequence;

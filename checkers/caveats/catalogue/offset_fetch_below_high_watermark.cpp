@@ -4,7 +4,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// Once the high watermark has passed the record of the commit, the offset must be returned.
+/// The coordinator must return an offset once the high watermark has passed its commit record.
 void observe_offset_fetch_below_high_watermark(Observation& seen) {
     for (const StaleFetch& each : seen.stale_fetches()) {
         if (each.require_stable || each.high_watermark > each.committed.written_at) continue;

@@ -9,8 +9,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns true if a member used a position of its `old` span after the deletion of that topic: it
-/// moved there in the partition `number`, or a commit of it had not ended yet.
+/// Returns true if a member used a position from the read span `old` after the topic was deleted.
+/// Either the member moved to that position in the partition `number`, or a commit of the position
+/// was still in progress.
 bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, sim::EventId deleted,
                      std::uint32_t number, std::int64_t position) {
     using enum model::PositionReason;
@@ -33,9 +34,9 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
             std::ranges::any_of(ledger.read_spans().all(), goes_on));
 }
 
-/// Returns the cause if a member carried that position over from a deleted partition, whose name
-/// the partition `number` has now. An offset that a coordinator has kept through the last deletion
-/// was not carried over. `group`: kNoNumber for any.
+/// Returns a cause if a member carried `position` over from a deleted partition that had the same
+/// name as the partition `number`. An offset that the coordinator kept through the last deletion
+/// does not count as carried over. Pass kNoNumber as `group` to match any group.
 std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint32_t group,
                                          std::uint32_t number, std::int64_t position) {
     const auto& logs = ledger.logs().partitions();
@@ -46,7 +47,7 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
             ledger.partition_name(span.partition) != ledger.partition_name(number))
             continue;
         const auto* deletion = logs[span.partition].topic_deletion();
-        // A position also passes markers, so it can be anywhere up to the end of the log.
+        // A position also advances over markers, so it can be any offset up to the log end.
         const auto reaches = [&](const state::WrittenBatch& batch) {
             return batch.partition == span.partition && batch.end() >= position;
         };
@@ -61,8 +62,9 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
     return std::nullopt;
 }
 
-/// An offset that is committed or sought has the leader epoch of its record. Its consumer takes the
-/// metadata of a partition with a lower epoch for stale, and fetches nothing.
+/// An offset that a consumer commits or seeks to carries the leader epoch of its record. If the
+/// partition's metadata has a lower epoch, the consumer treats the metadata as stale and fetches
+/// nothing.
 /// Source: Metadata.updateLatestMetadata.
 void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std::int64_t position) {
     const state::Ledger& ledger = seen.ledger();
@@ -90,8 +92,8 @@ void add_waits_for_old_epoch(Observation& seen) {
     }
 }
 
-/// Returns the position that a consumer had until it found it beyond the end of the log, if it
-/// then began at that end.
+/// If a consumer found its position beyond the log end and moved back to the log end, returns the
+/// position that the consumer had before.
 std::optional<std::int64_t> position_before_truncation(const Incident& incident) {
     if (!incident.other || incident.position_by != model::PositionReason::kTruncation)
         return std::nullopt;
@@ -114,7 +116,7 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         if (cause) seen.add(*each, *cause);
     }
     for (const Regress& each : seen.regressions()) {
-        // Commits do not say which topic of that name they are for.
+        // A commit has only the topic's name, so check every topic that has had this name.
         const auto& logs = ledger.logs().partitions();
         for (std::uint32_t number = ledger.find_partition(ledger.partition_name(each.partition));
              number < logs.size(); number = logs[number].before) {

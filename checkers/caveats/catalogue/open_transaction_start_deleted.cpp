@@ -9,8 +9,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A replica that begins behind the records of an open transaction does not know it, and serves
-/// those of other producers.
+/// If a replica's log starts after the records of an open transaction, the replica does not know
+/// about the transaction. The replica then serves the later records of other producers.
 void observe_open_transaction_start_deleted(Observation& seen) {
     const state::Logs& logs = seen.ledger().logs();
     for (std::uint32_t partition = 0; partition < logs.partitions().size(); ++partition) {

@@ -7,7 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The workers of a pipeline seek, and commit without a generation, as a part of their protocol.
+/// Pipelines are excluded, because it is normal for their workers to seek and to commit without a
+/// generation.
 void observe_position_set_by_application(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         if (seen.setup().pipeline(seen.ledger().group_name(each->group))) continue;

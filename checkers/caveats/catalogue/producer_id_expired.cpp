@@ -7,7 +7,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the append of the producer's last batch that had ended before this one was sent.
+/// Returns the append event of the producer's last batch that completed before `batch` was sent.
 sim::EventId last_answered_before(const state::Ledger& ledger, const state::WrittenBatch& batch) {
     if (batch.sent == state::kNoNumber) return batch.written;
     const auto& sent = ledger.sends().batches();
@@ -20,7 +20,8 @@ sim::EventId last_answered_before(const state::Ledger& ledger, const state::Writ
     return last;
 }
 
-/// Returns the append of the last record that the log took in order, before the one that overtook.
+/// Returns the append event of the last record that the log accepted in order before the
+/// reordering.
 sim::EventId last_in_order(const state::Ledger& ledger, const Reordering& found) {
     const state::WrittenBatch& later = ledger.logs().written()[found.later_at.written];
     sim::EventId last = state::kNoEvent;
@@ -28,7 +29,7 @@ sim::EventId last_in_order(const state::Ledger& ledger, const Reordering& found)
         const bool is_before =
             row.send.producer == found.earlier.producer && row.send < found.earlier;
         if (!is_before || row.written == state::kNoNumber) return;
-        // A replaced leader may have written it to another log.
+        // A former leader may have written the record to a different log.
         const state::WrittenBatch& batch = ledger.logs().written()[row.written];
         const bool is_own = batch.producer_id == later.producer_id && !batch.is_marker();
         if (!later.survives || (batch.survives && is_own)) last = batch.written;
@@ -61,7 +62,8 @@ void observe_producer_id_expired(Observation& seen) {
         if (ledger.logs().at(later.partition).expired.empty()) continue;
         sim::EventId until = later.written;
         if (each.earlier_at.written != state::kNoNumber) {
-            // A batch of an old epoch needs no gap in the sequence numbers, only a late expiry.
+            // The log rejects a batch with an old epoch even if the sequence numbers have no gap.
+            // So the producer id may also have expired later, just before that batch was written.
             const state::WrittenBatch& earlier = ledger.logs().written()[each.earlier_at.written];
             if (earlier.producer_epoch < later.producer_epoch)
                 until = std::max(until, earlier.written);

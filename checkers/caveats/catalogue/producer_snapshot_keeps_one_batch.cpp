@@ -7,7 +7,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// A truncation rebuilds the state of producers from a snapshot, too.
+/// A broker also rebuilds the producer state from a snapshot after a truncation.
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto refusals = refusals_of(seen.ledger(), each);

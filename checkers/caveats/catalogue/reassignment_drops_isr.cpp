@@ -8,7 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The last member stays in the ISR, so no replica is elected until a reassignment adds it again.
+/// The last member stays in the ISR, so no leader is elected until a reassignment adds that member
+/// to the replicas again.
 void observe_reassignment_drops_isr(Observation& seen) {
     add_losses(seen, Loss::Cause::kIsrDropped);
     for (const std::string& partition : seen.run().partitions()) {

@@ -7,7 +7,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// The broker neither leads nor follows the partition of the next topic with that name.
+/// If the topic is created again, the broker becomes neither leader nor follower of the partition.
 void observe_reassignment_recreates_deleted_log(Observation& seen) {
     for (const auto& [key, replica] : seen.trackers().recreated_replicas.all()) {
         if (!replica.refused_at) continue;

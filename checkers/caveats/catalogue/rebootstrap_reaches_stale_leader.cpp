@@ -8,7 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A consumer that knows the epoch of its position asks an older leader only after a rebootstrap.
+/// A consumer that knows the leader epoch of its position fetches from an older leader only after a
+/// rebootstrap.
 void add_resets_by_stale_leader(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         for (const Reset& reset : resets_before(*each, seen.ledger())) {
@@ -32,7 +33,8 @@ void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
     add_resets_by_stale_leader(seen);
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
-            std::optional<std::int32_t> epoch;  // In which the broker believed to lead.
+            // The epoch in which the broker believed that it was the leader.
+            std::optional<std::int32_t> epoch;
             for (const auto& election :
                  seen.ledger().logs().at(each.first.partition).leaderships()) {
                 if (election.event < refusal.event && election.leader.value() == refusal.broker)

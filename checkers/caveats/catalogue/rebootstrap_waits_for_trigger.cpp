@@ -10,8 +10,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A client bootstraps again when all brokers that it knows are in their reconnect backoff. If it
-/// tries several in turn, each may be out of it by then.
+/// A client bootstraps again when all its known brokers are in reconnect backoff. If the client
+/// tries several brokers in turn, the backoff of each broker may end before its next turn.
 void observe_rebootstrap_waits_for_trigger(Observation& seen) {
     const Healing& healing = seen.run().healing();
     for (const ConsumerSetup& consumer : seen.setup().consumers) {

@@ -5,7 +5,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A broker replaces a znode of an earlier session only if it knows that it had registered in it.
+/// A broker replaces the znode of an earlier session only if the broker knows that it registered in
+/// that session.
 void observe_registration_blocked_by_own_session(Observation& seen) {
     for (const auto& [process, broker] : seen.trackers().blocked_registrations.brokers()) {
         if (!broker.blocked_at) continue;

@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The marker creates the state of an expired producer again, without a sequence number. Only a new
-/// epoch helps, and a producer asks for none if its batch fails during a commit.
+/// The marker recreates the state of an expired producer, but without a sequence number. The
+/// producer can recover only with a new epoch. But it does not request a new epoch if its batch
+/// fails during a commit.
 void observe_repeated_marker_forgotten_producer(Observation& seen) {
     if (seen.setup().transaction_version >= 2) return;
     const auto& logs = seen.ledger().logs().partitions();

@@ -21,15 +21,15 @@ void add_resets_of_consumers(Observation& seen, const std::string& text) {
     }
 }
 
-/// Returns true if a loss with a known cause has taken the commit from __consumer_offsets.
+/// Returns true if the commit was lost from __consumer_offsets, and the loss has a known cause.
 bool is_commit_lost(const Observation& seen, std::uint32_t group,
                     const state::CommittedOffset& commit) {
     return is_taken_by_loss(seen, seen.run().offsets_partition_of(seen.ledger().group_name(group)),
                             commit.written_at, commit.coordinator_epoch);
 }
 
-/// Returns true if the consumer needs a reset at the end: its position is below the log start, or
-/// it has none and its group has no offset.
+/// Returns true if the consumer needs an offset reset at the end of the run. Either its position is
+/// below the log start offset, or it has no position and its group has no committed offset.
 bool awaits_reset(const Observation& seen, const state::ReadSpan& span) {
     const auto& logs = seen.ledger().logs().partitions();
     if (span.partition >= logs.size() || logs[span.partition].topic_deletion()) return false;
@@ -43,8 +43,9 @@ bool awaits_reset(const Observation& seen, const state::ReadSpan& span) {
            is_commit_lost(seen, span.group, *commit);
 }
 
-/// ListOffsets returns no offset if all records are older than the duration, and the consumer asks
-/// again after request.timeout.ms. Source: OffsetFetcherUtils.handleListOffsetResponse.
+/// ListOffsets returns no offset if all records are older than the duration in auto.offset.reset.
+/// The consumer then repeats the request after request.timeout.ms.
+/// Source: OffsetFetcherUtils.handleListOffsetResponse.
 void add_waits_for_young_record(Observation& seen) {
     const state::ReadSpans& spans = seen.ledger().read_spans();
     for (const state::ReadSpan& span : spans.all()) {

@@ -8,13 +8,14 @@ namespace assize::checkers {
 
 namespace {
 
-/// A new controller compares the ISRs with the brokers that are registered now. It cannot know
-/// that one of them has had another registration before.
+/// A new controller compares the ISRs with the currently registered brokers. The controller cannot
+/// tell that a broker has restarted and registered again.
 void observe_restart_unnoticed(Observation& seen) {
     add_losses(seen, Loss::Cause::kUnnoticedRestart);
     add_divergence(seen, UndetectedDivergence::Cause::kReusedEpoch);
     if (!seen.wants(kStuckClients | Anomalies{Anomaly::kNoRecovery})) return;
-    // A follower that keeps such records can end inside a batch of its leader, which it refuses.
+    // If a follower keeps the divergent records, its log can end in the middle of one of the
+    // leader's batches. The follower then rejects that batch.
     for (const std::string& partition : seen.run().partitions()) {
         const UndetectedDivergence* first =
             seen.trackers().white_box.divergences.first_in(partition);

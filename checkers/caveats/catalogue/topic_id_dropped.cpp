@@ -8,8 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The next controller gives the topic a new id. Replicas that have a log with the old one refuse
-/// its LeaderAndIsr requests with INCONSISTENT_TOPIC_ID.
+/// The next controller gives the topic a new id. Replicas whose log has the old id reject the
+/// controller's LeaderAndIsr requests with INCONSISTENT_TOPIC_ID.
 void observe_topic_id_dropped(Observation& seen) {
     const WhiteBox& box = seen.run().white_box();
     for (const auto& [name, topic] : box.zookeeper()->znodes().topics()) {

@@ -8,7 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A log can end without records, and a follower moves only by the records that it gets.
+/// The last offsets of a log can contain no records, but a follower advances only by the records
+/// that it receives.
 void observe_truncation_into_compacted_gap(Observation& seen) {
     add_divergence(seen, UndetectedDivergence::Cause::kEmptyEnd);
     for (const std::string& partition : seen.run().partitions()) {

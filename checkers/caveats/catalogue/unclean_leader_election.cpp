@@ -5,8 +5,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Without the logs of nodes, the election explains the offsets of the records that were sent
-/// before it and are gone.
+/// Used when the logs of the nodes are not visible. The election then explains violations at the
+/// offsets of the records that were sent before the election and are now missing.
 void add_unclean_election_in_view(Observation& seen, const std::string& partition,
                                   const LossOracle::PartitionState& state) {
     const state::Ledger& ledger = seen.ledger();

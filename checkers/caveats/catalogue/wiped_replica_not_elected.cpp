@@ -10,8 +10,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The broker is unfenced before it has assigned its replicas to the new log directory, so the
-/// controller finds them in no directory that is online.
+/// The broker is unfenced before it has assigned its replicas to the new log directory. The
+/// controller therefore does not find these replicas in any online directory.
 void observe_wiped_replica_not_elected(Observation& seen) {
     const ClusterSetup& cluster = seen.setup().cluster;
     const Healing& healing = seen.run().healing();

@@ -9,7 +9,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// A voter that lost its disk has neither its vote nor the records that it had confirmed.
+/// A voter that lost its disk has forgotten its vote and the records that it had acknowledged.
 void observe_wiped_voter_votes(Observation& seen) {
     const auto& lost = seen.run().white_box().metadata_lost();
     const RunConfig& setup = seen.setup();

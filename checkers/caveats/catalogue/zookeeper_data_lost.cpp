@@ -7,7 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A server without data votes like any other. Clients that have seen a later zxid are refused.
+/// A server that lost its data still votes like any other server. ZooKeeper rejects the clients
+/// that have seen a later zxid.
 void observe_zookeeper_data_lost(Observation& seen) {
     const auto& lost = seen.run().white_box().metadata_lost();
     if (!lost) return;

@@ -10,7 +10,8 @@ void Attribution::observe(Anomalies wanted) {
 }
 
 const Occurrence* Attribution::cause_of(const Violation& violation) const {
-    // An earlier cause comes first, since the later one may follow from it.
+    // Prefer the cause that blames Kafka least. Among equal causes, prefer the earliest, because
+    // the later causes may be its consequences.
     const auto order = [](const Occurrence& each) {
         return std::tuple(each.caveat->kind == CaveatKind::kKafkaBug && !each.caveat->is_open(),
                           each.caveat->is_open(), each.cause.event);

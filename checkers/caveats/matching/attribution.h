@@ -13,7 +13,7 @@ namespace assize::checkers {
 /// Finds the known causes of violations.
 class Attribution {
 public:
-    /// Requires: all outlive this.
+    /// Requires: The arguments outlive this object.
     Attribution(std::span<const Caveat* const> catalogue, const RunState& run, WhiteBox& box,
                 const GroupDelivery& groups, const OffsetsSurvive& offset_fetches)
         : catalogue_(catalogue),
@@ -22,15 +22,16 @@ public:
 
     void add_to(Router& router) { trackers_.add_to(router); }
 
-    /// Lets the caveats look for causes of these anomalies in the run so far. Earlier occurrences
-    /// are kept: a later election can remove the reason why a cluster did not recover.
+    /// Lets each caveat search the run so far for causes of the `wanted` anomalies. Causes found by
+    /// earlier calls are kept, because a later election can remove the evidence of why a cluster
+    /// did not recover.
     void observe(Anomalies wanted);
-    /// Returns the cause of a violation, or null. Of several, it is the one that least accuses
-    /// Kafka.
+    /// Returns the cause of a violation, or null if no cause is known. If several causes match,
+    /// returns the cause that blames Kafka least.
     const Occurrence* cause_of(const Violation& violation) const;
     const Trackers& trackers() const { return trackers_; }
     const std::vector<Occurrence>& occurrences() const { return occurrences_; }
-    /// Forgets all occurrences but the first `count`.
+    /// Keeps the first `count` occurrences and removes the rest.
     void keep_first(std::size_t count) {
         while (occurrences_.size() > count) occurrences_.pop_back();
     }

@@ -21,7 +21,8 @@ using state::kNoEvent;
 using state::kNoNumber;
 using state::WrittenBatch;
 
-/// Returns ": broker-1 and broker-3 lost power, both in rack a"; empty if no fault took records.
+/// Returns a text such as ": broker-1 and broker-3 lost power, both in rack a". Returns an empty
+/// string if no fault destroyed records.
 std::string struck_in_words(const Loss& loss, const Observation& seen) {
     std::map<std::string_view, std::vector<std::string>> by_fault;
     std::set<std::string> racks;
@@ -80,7 +81,8 @@ public:
         add_producers();
         add_transactions();
         add_consumers();
-        // Workers go on in the next topic, where the loss must explain nothing.
+        // Workers continue in the recreated topic, and this loss must not explain violations in
+        // that topic.
         if (!loss_.ended_at) add_results();
     }
 
@@ -115,8 +117,8 @@ private:
         }
     }
 
-    /// A log without the last batch of a producer refuses the next one. The producer then sends its
-    /// unacknowledged batches again in a new epoch.
+    /// If a log has lost the last batch of a producer, the log rejects the producer's next batch.
+    /// The producer then resends its unacknowledged batches in a new epoch.
     bool has_bumped_epoch(const Duplicate& duplicate) const {
         const auto repeated = repeated_batch_of(ledger_, duplicate);
         if (!repeated || !repeated->has_new_epoch() || repeated->again.written < cause_.event)
@@ -134,15 +136,16 @@ private:
                !ledger_.logs().written()[location.written].survives;
     }
 
-    /// Returns true if the earlier record may be of a log that was lost: later records get the
-    /// offsets of lost ones. In one log neither time nor leader epoch decreases with the offset.
+    /// Returns true if the earlier record may belong to a part of the log that was lost. Later
+    /// records reuse the offsets of lost records. Within one log, neither the append time nor the
+    /// leader epoch decreases as the offset grows.
     bool may_be_of_other_log(const Reordering& found) const {
         const std::uint32_t earlier = found.earlier_at.written, later = found.later_at.written;
         if (earlier < later || is_lost(found.earlier_at)) return true;
         return earlier != kNoNumber && epoch_of(ledger_, earlier) < epoch_of(ledger_, later);
     }
 
-    /// A transaction is touched if its records are lost, or its marker may be.
+    /// A transaction is affected if its records are lost, or if its marker may be lost.
     void add_transactions() {
         if (!seen_.wants(kOfBrokenTransactions | kStuckClients)) return;
         const std::vector<WrittenBatch>& written = ledger_.logs().written();
@@ -171,7 +174,7 @@ private:
         for (const std::uint32_t each : touched) add_broken_transaction(seen_, each, cause_);
     }
 
-    /// Positions and committed offsets refer to the lost records.
+    /// Consumer positions and committed offsets may still refer to the lost records.
     void add_consumers() {
         for (const Incident* each : seen_.incidents()) {
             if (ledger_.partition_name(each->partition) != loss_.partition) continue;
@@ -182,11 +185,11 @@ private:
             if (is_among_lost || std::ranges::any_of(resets_before(*each, ledger_), is_after_loss))
                 add_found(violation_of(*each, seen_.run()));
         }
-        // A fold has the lost inputs from the time on at which they were read.
+        // An aggregated result (a fold) includes the lost inputs as soon as a worker has read them.
         seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition},
                   {std::min(first_write_, cause_.event), cause_.text}, until_);
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
-            // It has passed the offsets when they had no records for it.
+            // The consumer passed these offsets while they held no records for it to read.
             const bool has_moved =
                 !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
             if (each.over != kNoEvent || (has_moved && !each.is_of_group())) continue;
@@ -198,7 +201,7 @@ private:
         }
     }
 
-    /// A worker does not go back to inputs whose results are lost.
+    /// A worker does not process an input again if the result of that input is lost.
     void add_results() {
         if (!seen_.wants({Anomaly::kConsumerBehind})) return;
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
@@ -228,10 +231,13 @@ private:
         }
     }
 
-    /// The coordinator does not know the owners of that time, until they give their partitions up.
+    /// After the loss, the coordinator does not know which members owned the partitions. The effect
+    /// lasts until these members give up their partitions.
     void add_assignments(std::uint32_t group) {
-        // A replaced coordinator has written its last assignment before the member gets it.
-        std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_since;  // Reader and partition.
+        // A former coordinator writes its last assignment before the member receives it, so the
+        // first assignment that a member receives afterwards may be lost too.
+        // Pairs of a reader and a partition.
+        std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_since;
         const auto may_be_lost = [&](const state::ReadSpan& each) {
             return each.assigned < last_event_ ||
                    (last_event_ > loss_.elected_at &&
@@ -263,7 +269,7 @@ private:
                 if (each.transaction == kNoNumber || each.began > last_event_) continue;
                 const sim::EventId settled = settled_by(each.transaction, seen_.run());
                 if (settled < first_write_) continue;
-                // An offset stays pending if its marker is lost, and no later one follows.
+                // An offset stays pending if its marker is lost and no later marker follows.
                 if (settled == seen_.run().last_event())
                     add_stuck_group(seen_, ledger_.group_name(group), cause_);
                 highest = std::max(highest, each.offset);
@@ -282,7 +288,7 @@ private:
         });
     }
 
-    /// The coordinator goes on from an older state, and gives out epochs a second time.
+    /// The coordinator continues from an older state, so it assigns the same epochs a second time.
     void add_transactional_ids() {
         for (const auto& [id, partitions] :
              seen_.run().white_box().transactions().partitions_by_id()) {
@@ -309,13 +315,14 @@ private:
     const Loss& loss_;
     const Cause& cause_;
     const sim::EventId until_ = loss_.ended_at.value_or(kEndOfRun);
-    // A leader that does not know that it was replaced goes on writing after the election.
+    // A leader that does not know that it was replaced continues to write after the election.
     sim::EventId first_write_ = kEndOfRun;
     sim::EventId last_event_ = loss_.elected_at;
-    std::int64_t end_ = loss_.end;  // Of the lost offsets.
+    std::int64_t end_ = loss_.end;  // The end of the range of lost offsets.
 };
 
-/// The last stable offset of the leader is the begin of a transaction that has ended elsewhere.
+/// The leader's last stable offset is stuck at the start of a transaction that has already ended on
+/// other replicas.
 void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause) {
     for (const Reader& reader : readers_at_end(seen)) {
         const ReplicaShadow* log = log_of_leader(seen, reader.partition);
@@ -337,7 +344,8 @@ void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause)
 }  // namespace
 
 void add_loss(Observation& seen, const Loss& loss, const Cause& cause) {
-    // The consequences for groups and transactional ids have no end.
+    // The effects on groups and transactional ids have no end time, so they cannot be limited to a
+    // topic that no longer exists.
     if (loss.ended_at && loss.partition.starts_with("__")) return;
     LossConsequences(seen, loss, cause).add_all();
 }

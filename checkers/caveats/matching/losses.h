@@ -5,7 +5,7 @@
 
 namespace assize::checkers {
 
-// The consequences of committed records that a new leader lacks.
+// The anomalies that can follow when a new leader is missing committed records.
 
 inline constexpr Anomalies kOfLosses =
     kOfBrokenTransactions | kStuckClients | kTransactionInvariants |
@@ -18,22 +18,26 @@ inline constexpr Anomalies kOfMissingTombstones{Anomaly::kLostWrite, Anomaly::kP
                                                 Anomaly::kSkippedProcessing,
                                                 Anomaly::kTornTransaction};
 
-/// The records are gone. That affects their producers, readers and transactions, or, in an internal
-/// topic, the groups and transactional ids of that partition.
+/// Adds the consequences of a loss of records. A loss affects the producers, consumers and
+/// transactions of the records. In an internal topic, a loss affects the groups and transactional
+/// ids that the partition stores.
 void add_loss(Observation& seen, const Loss& loss, const Cause& cause);
-/// The same for the records from an offset on, of a partition that has had no leader since `cause`.
+/// Like add_loss(), for a partition that has had no leader since `cause`. The records from the
+/// offset `from` onwards count as lost.
 void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,
                              Loss::Cause kind, const Cause& cause);
-/// The same for all losses with one cause.
+/// Calls add_loss() for every loss that has the given cause.
 void add_losses(Observation& seen, Loss::Cause cause);
-/// A replica differs from the others without Kafka noticing. Its invariants do not hold, and if it
-/// is elected, that is a loss.
+/// Adds the consequences of a replica that differs from the other replicas without Kafka noticing.
+/// The replica violates invariants, and records are lost if it becomes the leader.
 void add_divergence(Observation& seen, UndetectedDivergence::Cause cause);
-/// A tombstone is not in a log that needs it. Readers of that log pass its offset.
+/// Adds the consequences of a tombstone that is missing from a log that needs it. Consumers of that
+/// log skip the tombstone's offset.
 void add_missing_tombstone(Observation& seen, state::SendRef send,
                            const state::RecordLocation& location, const Cause& cause);
 
-/// Returns true if a loss with a known cause takes the record at an offset, written in that epoch.
+/// Returns true if the record that was written at `offset` in `leader_epoch` is lost, and the loss
+/// has a known cause.
 bool is_taken_by_loss(const Observation& seen, std::string_view partition, std::int64_t offset,
                       std::int32_t leader_epoch);
 

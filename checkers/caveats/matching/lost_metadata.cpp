@@ -12,13 +12,13 @@ void add_lost_metadata(Observation& seen, const std::string& how) {
     seen.add(kOfLostDecisions, {}, cause);
     add_losses(seen, Loss::Cause::kMetadataLost);
     for (const Loss& loss : seen.losses().losses()) {
-        // Clients may change between two logs of one name.
+        // Clients may switch between two different logs that have the same name.
         if (loss.cause != Loss::Cause::kMetadataLost) continue;
         seen.add({Anomaly::kNonmonotonicPoll, Anomaly::kCommitRegression},
                  {.partition = loss.partition}, {loss.elected_at, loss.cause_in_words()},
                  loss.ended_at.value_or(kEndOfRun));
     }
-    // The blocks of producer ids are in the metadata, too.
+    // The metadata also records which blocks of producer ids were allocated.
     const Cause same_id{cause.event, "its producer got the id of another one, since " + cause.text};
     for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
         if (each.is_of_other_producer) add_false_acknowledgement(seen, each.send, same_id);

@@ -8,7 +8,8 @@ namespace assize::checkers {
 
 // The consequences of committed metadata that the controllers or ZooKeeper lost.
 
-/// All decisions of the lost controllers are void: ISRs, leader epochs, broker epochs.
+/// The anomalies that can follow when the controller's decisions are lost, such as ISRs, leader
+/// epochs and broker epochs.
 inline constexpr Anomalies kOfLostDecisions =
     kStuckClients | kTransactionInvariants |
     Anomalies{Anomaly::kLostMetadata, Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant,
@@ -16,7 +17,8 @@ inline constexpr Anomalies kOfLostDecisions =
 inline constexpr Anomalies kOfLostMetadata =
     kOfLostDecisions | kOfLosses | Anomalies{Anomaly::kNonmonotonicPoll};
 
-/// Requires: WhiteBox::metadata_lost(). `how` completes "committed metadata was lost: ".
+/// `how` is the text that follows "committed metadata was lost: ".
+/// Requires: WhiteBox::metadata_lost() has a value.
 void add_lost_metadata(Observation& seen, const std::string& how);
 
 }  // namespace assize::checkers

@@ -21,18 +21,21 @@ namespace assize::checkers {
 
 class Observation;
 
-/// The clusters in which a cause exists: those of Kafka 4.4 with KRaft, or of 3.9 with ZooKeeper.
+/// The kind of cluster in which a caveat applies: Kafka 4.4 with KRaft, Kafka 3.9 with ZooKeeper,
+/// or both.
 enum class CaveatRelease : std::uint8_t { kBoth, kWithKraft, kWithZooKeeper };
 
-/// A known cause of violations, and the way to recognise it.
+/// A known cause of violations, with the function that detects the cause in a run.
 struct Caveat {
     CaveatInfo info;
-    Anomalies explains;  // No occurrence explains another anomaly.
-    /// Adds the occurrences of the cause in a run. It never looks at a verdict.
+    Anomalies explains;  // The only anomalies that this caveat can explain.
+    /// Finds each place where the cause occurs in a run, and adds it as an Occurrence. This
+    /// function never looks at a verdict.
     void (*observe)(Observation&);
-    bool may_be_unscoped = false;  // An occurrence may have an empty scope.
+    /// True if an occurrence may have an empty scope, which covers the whole run.
+    bool may_be_unscoped = false;
     CaveatRelease release = CaveatRelease::kBoth;
-    /// False if it needs no inner fact of a node, not even the absence of one.
+    /// False if the caveat depends neither on the internal events of nodes nor on their absence.
     bool needs_facts_of_nodes = true;
 };
 
@@ -45,11 +48,11 @@ inline constexpr Anomalies kTransactionInvariants{Anomaly::kTransactionInvariant
 inline constexpr Anomalies kStuckGroup{Anomaly::kConsumerBehind, Anomaly::kUnstableGroup};
 inline constexpr Anomalies kStuckClients = kStuckGroup | Anomalies{Anomaly::kOpenTransaction};
 
-/// The view of a run that a caveat gets, and the occurrences that it adds.
+/// Gives a caveat access to a run, and collects the occurrences that the caveat finds.
 ///
-/// An observation looks for causes of the `wanted` anomalies only. While the run goes on, these are
-/// invariants and kNoRecovery; code that needs the final state of the ledger must ask wants()
-/// first.
+/// An observation looks only for causes of the `wanted` anomalies. While the run is in progress,
+/// only invariant violations and kNoRecovery are wanted. Code that needs the final state of the
+/// ledger must therefore call wants() first.
 class Observation {
 public:
     /// The parts of the checkers that caveats read.
@@ -60,18 +63,19 @@ public:
         const OffsetsSurvive& offset_fetches;
     };
 
-    /// Requires: the sources and `found` outlive this.
+    /// Requires: The sources and `found` outlive this object.
     Observation(const Sources& sources, Anomalies wanted, std::vector<Occurrence>& found)
         : sources_(sources), wanted_(wanted), found_(found) {}
 
-    /// Lets a caveat add its occurrences, if the cluster has its cause, and it can explain a
-    /// wanted anomaly or be unscoped.
+    /// Lets a caveat add its occurrences. The caveat is skipped if it does not apply to this
+    /// cluster. It is also skipped if it explains no wanted anomaly, unless `may_be_unscoped` is
+    /// set.
     void observe(const Caveat& caveat);
 
     bool wants(Anomalies anomalies) const { return !(wanted_ & anomalies).empty(); }
     /// Adds an occurrence of the caveat that is being observed.
     void add(Anomalies explains, Scope scope, Cause cause, sim::EventId until = kEndOfRun);
-    /// Adds one that covers only the records or clients of a violation.
+    /// Adds an occurrence that covers only the records or clients of one violation.
     void add(const Violation& violation, Cause cause);
     void add(const Incident& incident, Cause cause) {
         add(violation_of(incident, run()), std::move(cause));
@@ -87,16 +91,17 @@ public:
     const LossOracle& losses() const { return run().losses(); }
     const ProcessHistory& processes() const { return run().processes(); }
     const Trackers& trackers() const { return sources_.trackers; }
-    /// Returns the cause of a state that has outlasted the faults.
+    /// Returns a Cause for a state that persists after the faults have ended.
     Cause after_healing(std::string text) const {
         return {run().healing().began.value_or(run().last_event()), std::move(text)};
     }
-    /// Returns the names of all groups, also those of pipelines and real clients.
+    /// Returns the names of all groups, including the groups of pipelines and real clients.
     std::set<std::string> groups() const;
 
-    // These are empty unless their anomalies are wanted.
+    // Each of the following lists is empty unless its anomalies are wanted.
     const std::vector<Duplicate>& duplicates();
-    const std::vector<Reordering>& reorderings();  // By partition, and by key.
+    /// Returns the reorderings within a partition and the reorderings within a key.
+    const std::vector<Reordering>& reorderings();
     const std::vector<Regress>& regressions();
     std::vector<const GroupDelivery::Part*> parts() const;
     std::vector<const Incident*> incidents() const;

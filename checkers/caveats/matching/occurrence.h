@@ -15,11 +15,12 @@ inline constexpr sim::EventId kEndOfRun{std::numeric_limits<std::uint64_t>::max(
 /// An event of a run that can lead to violations.
 struct Cause {
     sim::EventId event;
-    std::string text;                       // A sentence without a full stop.
-    std::vector<WitnessStep> witness = {};  // Steps to add to those of a violation.
+    std::string text;  // A sentence without a full stop.
+    /// Extra steps for the witness, the list of events that shows how a violation happened.
+    std::vector<WitnessStep> witness = {};
 };
 
-/// The cause of a caveat in one run, and a part of the run that it has touched.
+/// One instance of a caveat in a run: its cause, and the part of the run that the cause affected.
 struct Occurrence {
     const CaveatInfo* caveat;
     Anomalies explains;
@@ -28,8 +29,9 @@ struct Occurrence {
     sim::EventId until = kEndOfRun;
 };
 
-/// Returns true if the anomaly of the violation is listed, its time is between the cause and
-/// `until`, and its scope is within that of the occurrence. Nothing else compares these.
+/// Returns true if the occurrence explains the violation. The occurrence must list the violation's
+/// anomaly, and its scope must contain the violation's scope. The violation must have happened
+/// between the cause and `until`. No other function makes this comparison.
 bool explains(const Occurrence& occurrence, const Violation& violation);
 
 }  // namespace assize::checkers

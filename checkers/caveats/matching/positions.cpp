@@ -59,8 +59,8 @@ const state::Logs::Deletion* deletion_before_reset(const Incident& incident, con
     if (incident.position_by != model::PositionReason::kReset) return nullptr;
     const auto* deletion = log.deletion_of(incident.last);
     if (!deletion || deletion->event >= incident.began) return nullptr;
-    // The run knows the due deletions only of topics that still exist. `retention_deletes_only_due`
-    // has checked the others.
+    // The run knows which deletions were due only for topics that still exist.
+    // `retention_deletes_only_due` has already checked the deleted topics.
     const auto* of_topic = log.topic_deletion();
     const bool is_due =
         (of_topic && of_topic != deletion) ||

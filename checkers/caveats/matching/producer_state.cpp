@@ -17,8 +17,9 @@ using state::Ledger;
 using state::SendRef;
 using state::WrittenBatch;
 
-/// Returns why a log had no state of the producer when it took a batch, if it had none. A batch
-/// that was truncated later counts, too: until then its log refuses the earlier ones.
+/// Returns why the log had no state for the producer when it accepted `batch`, or std::nullopt if
+/// the log had state. A batch that was truncated later counts too, because the log rejects earlier
+/// batches until the truncation.
 std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own,
                                     const WrittenBatch& batch) {
     const state::Logs& logs = ledger.logs();
@@ -44,8 +45,8 @@ std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<Writ
     return was_truncated ? std::optional(NoState::kTruncated) : std::nullopt;
 }
 
-/// Returns the append at which a log took a batch in the epoch of `like` out of turn, for that
-/// reason.
+/// Returns the event in which a log accepted a batch out of order because of `reason`. Only batches
+/// with the same producer epoch as `like` count.
 sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& like,
                                     NoState reason) {
     const std::vector<WrittenBatch> own = batches_like(ledger, like);
@@ -56,8 +57,8 @@ sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& li
     return kNoEvent;
 }
 
-/// Returns a send of the batch for whose duplicate a send was taken: one with the same numbers, at
-/// the offset that was reported.
+/// The broker treated `send` as a duplicate of another batch. Returns a send of that other batch,
+/// which has the same sequence numbers and is stored at the reported offset.
 std::optional<SendRef> find_original(const Ledger& ledger, const state::Send& send) {
     if (send.batch == kNoNumber) return std::nullopt;
     const auto& batches = ledger.sends().batches();
@@ -79,7 +80,8 @@ std::optional<SendRef> find_original(const Ledger& ledger, const state::Send& se
     return original;
 }
 
-/// An application creates a new producer after a fatal error. Each counts its transactions from 1.
+/// An application creates a new producer after a fatal error. Each new producer numbers its
+/// transactions from 1.
 bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) {
     const state::Send& one = ledger.sends().at(earlier);
     const state::Send& other = ledger.sends().at(later);
@@ -161,7 +163,8 @@ std::vector<WrittenBatch> unanswered_like(const Ledger& ledger, const WrittenBat
 }
 
 bool is_id_shared(const Ledger& ledger, std::int64_t producer_id) {
-    std::set<std::pair<std::uint32_t, std::uint32_t>> users;  // Producer and incarnation.
+    // Pairs of a producer and an incarnation.
+    std::set<std::pair<std::uint32_t, std::uint32_t>> users;
     for (const WrittenBatch& each : ledger.logs().written()) {
         if (each.producer_id != producer_id || each.sent == kNoNumber) continue;
         const state::SentBatch& sent = ledger.sends().batches()[each.sent];
@@ -179,7 +182,7 @@ void add_overtaking(Observation& seen, NoState reason, const std::string& text) 
         if (overtook != kNoEvent) add_epoch_bump(seen, each, {overtook, text});
     }
     for (const Reordering& each : seen.reorderings()) {
-        // The log knows transactional producers before their first batch.
+        // A log has state for a transactional producer even before the producer's first batch.
         const ProducerSetup* producer = seen.setup().producer(producer_of(ledger, each.earlier));
         if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty())
             continue;
@@ -215,7 +218,7 @@ void add_false_acknowledgement(Observation& seen, SendRef send, const Cause& cau
     Scope scope =
         scope_of(seen.ledger(), send, {.partition = known.partition, .offset = known.offset});
     scope.leader_epochs = {};
-    // It may have been written elsewhere before, and truncated.
+    // The record may have been written at another offset earlier, and then truncated.
     for (const state::RecordLocation& each : seen.ledger().record_index().locations_of(send)) {
         scope.offsets = Range::of(each.offset);
         seen.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets}, scope, cause);

@@ -9,10 +9,11 @@
 
 namespace assize::checkers {
 
-// Questions about what a log knew of an idempotent producer, for the causes of duplicates,
-// reorderings and false acknowledgements. Source: KIP-98, KIP-360.
+// Functions that find out what state a log had for an idempotent producer. Caveats use them to
+// explain duplicates, reorderings and false acknowledgements.
+// Source: KIP-98, KIP-360.
 
-/// Two batches of an idempotent producer with the same record, in the order of their appends.
+/// Two batches from an idempotent producer that contain the same record, in append order.
 struct RepeatedBatch {
     const Duplicate& duplicate;
     const state::WrittenBatch& first;
@@ -26,40 +27,46 @@ struct RepeatedBatch {
 std::optional<RepeatedBatch> repeated_batch_of(const state::Ledger& ledger,
                                                const Duplicate& duplicate);
 std::vector<RepeatedBatch> repeated_batches(Observation& seen);
-/// Returns those that a log cannot recognise, since it knows duplicates only within one epoch.
+/// Returns the batches that were repeated in a new producer epoch. A log cannot recognise these
+/// batches, because it detects duplicates only within one epoch.
 std::vector<RepeatedBatch> batches_in_new_epoch(Observation& seen);
-/// Adds the duplicate of one of these. `why` made the producer bump its epoch.
+/// Explains the duplicate from a batch that was repeated in a new epoch. `why` is the reason why
+/// the producer bumped its epoch.
 void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Cause& why);
 
-/// Returns the attempts of that producer and partition that were out of order before the second
-/// append, since the batch was first sent: a paused leader may write the first copy late.
+/// Returns the attempts of the same producer and partition that were rejected as out of order
+/// before the second append. The search starts when the batch was first sent, because a paused
+/// leader may write the first copy late.
 std::vector<state::OutOfOrder> refusals_of(const state::Ledger& ledger,
                                            const RepeatedBatch& repeated);
-/// Returns the batches with the same partition and producer id.
+/// Returns the batches that have the same partition and producer id as `like`.
 std::vector<state::WrittenBatch> batches_like(const state::Ledger& ledger,
                                               const state::WrittenBatch& like);
-/// Returns those that were written, but not acknowledged before the event.
+/// Returns the batches from batches_like() that were written but not acknowledged before `before`.
 std::vector<state::WrittenBatch> unanswered_like(const state::Ledger& ledger,
                                                  const state::WrittenBatch& like,
                                                  sim::EventId before);
 /// Returns true if two producers have used the id.
 bool is_id_shared(const state::Ledger& ledger, std::int64_t producer_id);
 
-/// The reason why a log had no state of a producer, so that it took any sequence number.
+/// The reason why a log had no state for a producer, and therefore accepted any sequence number.
 enum class NoState : std::uint8_t {
-    kFirstBatch,  // It had never had a batch of the producer.
-    kDeleted,     // Its batches were deleted.
-    kTruncated,   // Compaction had kept only the last one, and that was truncated.
+    kFirstBatch,  // The log never had a batch from the producer.
+    kDeleted,     // The producer's batches were deleted.
+    /// Compaction kept only the producer's last batch, and that batch was then truncated.
+    kTruncated,
 };
-/// Adds the batches that overtook earlier ones in such a log. The log refuses the earlier ones for
-/// good, and the producer sends all again in a new epoch. Source: Kafka,
-/// ProducerAppendInfo.checkSequence.
+/// Explains the batches that overtook earlier batches in a log without producer state. The log
+/// rejects the earlier batches permanently, so the producer resends all batches in a new epoch.
+/// Source: Kafka, ProducerAppendInfo.checkSequence.
 void add_overtaking(Observation& seen, NoState reason, const std::string& text);
 
-/// A send that was acknowledged as the duplicate of another batch with the same numbers.
+/// A send that the broker acknowledged without writing it, because the broker treated the send as a
+/// duplicate of another batch with the same sequence numbers.
 struct FalseAcknowledgement {
     state::SendRef send;
-    state::SendRef original;  // A send of the other batch; unknown if the log has none there.
+    /// A send of the other batch. Unknown if the log has no send at the reported offset.
+    state::SendRef original;
     bool is_of_other_producer;
 };
 /// Returns the acknowledged sends that no leader wrote at the reported offset.

@@ -9,28 +9,29 @@
 
 namespace assize::checkers {
 
-// The consequences of a part of the cluster that is stuck after healing.
+// These functions add the consequences of a part of the cluster that is still stuck after healing.
 
-/// A group does not become stable, or does not catch up.
+/// Explains why a group does not become stable or does not catch up.
 void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause);
-/// A client makes no progress, and neither does its group.
+/// Explains why a client and its group make no progress.
 void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause);
-/// The transaction of an id does not end. Pipelines wait for it, if it has their offsets or
-/// results.
+/// Explains why the transaction of a transactional id does not end. A pipeline is stuck too if the
+/// transaction contains the pipeline's offsets or results.
 void add_stuck_transaction(Observation& seen, const std::string& transactional_id,
                            const Cause& cause);
-/// A partition commits no more records: the groups, transactions and pipelines that write to it are
-/// stuck.
+/// Explains why a partition commits no more records. The groups, transactions and pipelines that
+/// write to the partition are stuck too.
 void add_unwritable(Observation& seen, const std::string& partition, const Cause& cause);
-/// A partition has no leader, or running replicas stay out of its ISR.
+/// Explains why a partition has no leader, or why running replicas stay out of its ISR.
 void add_impaired(Observation& seen, const std::string& partition, const Cause& cause);
-/// A node does not serve, so its replicas are not in sync.
+/// Explains why a node does not serve requests, and why its replicas are not in sync.
 void add_stuck_node(Observation& seen, const std::string& node, const Cause& cause);
 
-/// Returns the log of the leader of a partition. Null if it has none, or that is unknown.
+/// Returns the log of the partition's leader. Returns null if the partition has no leader, or if
+/// the leader is unknown.
 const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition);
-/// Returns true if the running replicas outside of the ISR are short of the leader's end, and all
-/// have come to `offset`.
+/// Returns true if the running replicas outside the ISR have all reached `offset`, but have not
+/// reached the leader's log end.
 bool are_followers_stuck_from(const Observation& seen, std::string_view partition,
                               std::int64_t offset);
 
@@ -38,12 +39,12 @@ bool are_followers_stuck_from(const Observation& seen, std::string_view partitio
 struct Reader {
     const ConsumerSetup& consumer;
     std::string partition;
-    std::int64_t next;  // Its position is this offset, or a later one.
+    std::int64_t next;  // The consumer's position is this offset or a later offset.
 };
 std::vector<Reader> readers_at_end(const Observation& seen);
 
-/// Returns the brokers that do not run, if a consumer has not heard from any other since the final
-/// check began.
+/// Returns the brokers that are down, if the consumer has received no response from any other
+/// broker since the final check started.
 std::vector<std::string> brokers_awaited_by(const Observation& seen, const ConsumerSetup& consumer);
 
 }  // namespace assize::checkers

@@ -9,8 +9,8 @@ void add_broken_transaction(Observation& seen, std::uint32_t transaction, const 
     const state::Transactions& transactions = seen.ledger().transactions();
     seen.add(kOfBrokenTransactions, scope_of_transaction(seen.ledger(), transaction), cause);
     if (!seen.wants({Anomaly::kWrongResult})) return;
-    // The worker goes on from a state with results that were not committed, or without some that
-    // were.
+    // The worker continues from a wrong state, which includes uncommitted results or is missing
+    // committed results.
     const ConsumerSetup* worker =
         seen.setup().consumer(transactions.producer_name(transactions.all()[transaction]));
     if (worker && worker->membership)

@@ -7,19 +7,20 @@
 
 namespace assize::checkers {
 
-// The consequences of transactions that were not ended as their producers asked.
+// The anomalies that can follow when a transaction does not end as its producer requested.
 
 inline constexpr Anomalies kOfBrokenTransactions =
     kDirtyReads | kProcessing | Anomalies{Anomaly::kTornTransaction, Anomaly::kWrongResult};
 
-/// A transaction may take effect in part, which its readers and its pipeline see. `transaction` is
-/// an index in the ledger, or kNoNumber.
+/// Adds the consequences of a transaction that may take effect only in part. These consequences
+/// affect its consumers and its pipeline. `transaction` is an index in the ledger, or kNoNumber.
 void add_broken_transaction(Observation& seen, std::uint32_t transaction, const Cause& cause);
-/// The same for the transactions of an id from the one in progress at the event `from` up to the
-/// first one that began after `to`.
+/// Calls add_broken_transaction() for a range of the transactions of one transactional id. The
+/// range starts with the transaction that was in progress at the event `from`. It ends with the
+/// first transaction that started after the event `to`.
 void add_broken_transactions(Observation& seen, const std::string& transactional_id,
                              sim::EventId from, sim::EventId to, const Cause& cause);
-/// Returns the transaction of the records of a batch, or kNoNumber.
+/// Returns the transaction that the records of a batch belong to, or kNoNumber.
 std::uint32_t transaction_of(const state::Ledger& ledger, const state::WrittenBatch& batch);
 
 }  // namespace assize::checkers

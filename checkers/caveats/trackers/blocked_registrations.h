@@ -12,8 +12,8 @@
 
 namespace assize::checkers {
 
-/// Tracks the brokers that could not register in ZooKeeper because of a znode that their own
-/// process had created, in a session in which it got no answer.
+/// Tracks the brokers that could not register in ZooKeeper because their own znode already existed.
+/// The same process created the znode in an earlier session, but never received the response.
 class BlockedRegistrations {
 public:
     using Events = EventOf<sim::ProcessDied, model::ZkClientStateChanged, model::ZnodeChanged,
@@ -31,8 +31,10 @@ public:
 
 private:
     std::map<sim::ProcessId, Broker> brokers_;
-    std::set<std::int64_t> confirmed_sessions_;             // Their brokers know of their znodes.
-    std::map<std::string, model::ZnodeChanged> creations_;  // The latest one of each registration.
+    /// The sessions in which the broker learned that its znode was created.
+    std::set<std::int64_t> confirmed_sessions_;
+    /// The latest creation of each broker's registration znode.
+    std::map<std::string, model::ZnodeChanged> creations_;
 };
 
 }  // namespace assize::checkers

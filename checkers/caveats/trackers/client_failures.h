@@ -13,7 +13,8 @@
 
 namespace assize::checkers {
 
-/// Tracks the errors of clients that can outlast the faults, and their ways to recover from others.
+/// Tracks the client errors that can persist after the faults, and the steps that clients take to
+/// recover from other errors.
 class ClientFailures {
 public:
     using Events =
@@ -27,18 +28,20 @@ public:
 
     /// The first split of a batch, by producer and partition.
     std::map<std::pair<std::string, std::string>, sim::EventId> splits;
-    std::set<std::string> with_invalid_timestamps;  // Producers, after healing.
-    /// By producer, the last partition that refused its sequence numbers during the final check.
+    /// The producers that had invalid timestamps after healing.
+    std::set<std::string> with_invalid_timestamps;
+    /// For each producer, the last partition that rejected the producer's sequence numbers during
+    /// the final check.
     std::map<std::string, std::string> out_of_order_in;
     /// The members that exceeded max.poll.interval.ms during the final check.
     std::set<std::string> missed_poll_interval;
-    /// By consumer, the last error of its poll() during the final check.
+    /// For each consumer, the last error that poll() returned during the final check.
     std::map<std::string, std::string> failed_polls;
-    /// The begins of rebalances, by member.
+    /// The start of each rebalance, by member.
     std::map<std::string, std::vector<sim::EventId>> rebalances;
     /// The requests with which consumers validate their positions (KIP-320), by consumer.
     std::map<std::string, std::vector<sim::EventId>> validations;
-    /// The ends of the records that followers served after healing, by partition and broker.
+    /// The end offset of the records that a follower served after healing, by partition and broker.
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> served_by_followers;
 
 private:

@@ -10,7 +10,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the host at the other end of a connection, "broker-5:49157-broker-3:9092".
+/// Returns the host at the other end of a connection. A connection has a name such as
+/// "broker-5:49157-broker-3:9092".
 std::string other_end(std::string_view connection, std::string_view host) {
     const std::string_view first = connection.substr(0, connection.find(':'));
     if (first != host) return std::string(first);
@@ -29,7 +30,8 @@ void DamagedMessages::on_event(const Events& event) {
         for (const sim::Subject& subject : event.about.subjects) {
             if (subject.kind == "connection") connection = trace_.name(subject.name);
         }
-        // ZooKeeper's client protocol has no checksums, and no fact says that a frame was accepted.
+        // ZooKeeper's client protocol has no checksums, and no event reports that a frame was
+        // accepted.
         if (!connection.ends_with(":2181")) return;
         const std::string client = connection.substr(0, connection.find(':'));
         all_.push_back({"ZooKeeper", "frame", client, other_end(connection, client), event.id});

@@ -12,36 +12,37 @@
 
 namespace assize::checkers {
 
-/// Messages in which bits flipped on the network, and which their receivers accepted. Kafka checks
-/// the record batches in a message (CRC-32C) and relies on TCP for the rest: a damaged offset,
-/// epoch or high watermark is believed.
+/// Tracks the messages that were accepted although bits had flipped on the network. Kafka checks
+/// only the record batches in a message (CRC-32C), and relies on TCP for the rest. The receiver
+/// therefore accepts a damaged offset, epoch or high watermark.
 class DamagedMessages {
 public:
     using Events = EventOf<sim::FrameCorrupted, model::MessageReceived>;
 
-    /// Requires: the trace outlives this.
+    /// Requires: The trace outlives this object.
     explicit DamagedMessages(const sim::Trace& trace) : trace_(trace) {}
 
     struct Message {
         std::string api;       // "Fetch"
         std::string side;      // "request", "response", or "frame" in either direction
-        std::string sender;    // The host.
-        std::string receiver;  // The process.
+        std::string sender;    // The name of the sending host.
+        std::string receiver;  // The name of the receiving process.
         sim::EventId received_at;
     };
 
     void on_event(const Events& event);
 
-    /// In order of time.
+    /// Returns the messages in chronological order.
     const std::vector<Message>& all() const { return all_; }
 
 private:
     const sim::Trace& trace_;
-    std::map<sim::MessageId, std::string> under_way_;  // With the name of the connection.
+    /// The damaged messages that are still in flight, each with the name of its connection.
+    std::map<sim::MessageId, std::string> under_way_;
     std::vector<Message> all_;
 };
 
-/// "bits flipped in a Fetch response from broker-3 to broker-5".
+/// Returns a text such as "bits flipped in a Fetch response from broker-3 to broker-5".
 std::string to_string(const DamagedMessages::Message& message);
 
 }  // namespace assize::checkers

@@ -30,7 +30,7 @@ void ForgottenRecords::note_uncommitted(const Known& known) {
     }
     const Step* safe = nullptr;
     for (const Step& step : known.steps.present) {
-        // The last one may be committed, and yet be overwritten in the log of another replica.
+        // The last record may be overwritten in another replica's log even if it is committed.
         const bool is_safe = step.written_at < committed && &step != &known.steps.present.back();
         if (is_safe) safe = &step;
         if (is_safe || step.state != "Ongoing") continue;
@@ -44,7 +44,8 @@ void ForgottenRecords::note_uncommitted(const Known& known) {
                  .loaded = loaded});
         }
     }
-    // A coordinator whose write timed out goes on from the state before it.
+    // If a coordinator's write times out, the coordinator continues from the state before that
+    // write.
     const std::vector<Step>& steps = known.steps.present;
     for (std::size_t i = 1; i < steps.size(); ++i) {
         const bool is_overwritten =

@@ -14,24 +14,27 @@ namespace assize::checkers {
 /// An uncommitted record of __transaction_state that a new coordinator has loaded.
 struct UncommittedRecord {
     enum class Kind : std::uint8_t {
-        kAddition,  // Adds a partition to a transaction; the coordinator confirms that to a leader.
-        kDecision,  // PrepareCommit or PrepareAbort; the coordinator sends its markers.
+        /// The record adds a partition to a transaction. The coordinator confirms the addition to
+        /// the partition's leader.
+        kAddition,
+        /// The record is PrepareCommit or PrepareAbort. The coordinator sends the markers.
+        kDecision,
     };
 
     Kind kind;
     std::string id;  // transactional.id
     sim::EventId written;
-    std::int64_t producer_epoch = 0;  // These three only for an addition.
+    /// This field and the next two fields are set only for kAddition.
+    std::int64_t producer_epoch = 0;
     std::string partition = {};
     sim::EventId loaded{0};
     std::optional<sim::EventId> used = std::nullopt;
     std::optional<sim::EventId> forgotten = std::nullopt;
 };
 
-/// Recognises two bugs of Kafka 4.4: a coordinator acts on an uncommitted record that it has
-/// loaded, and a later coordinator lacks that record.
-/// Source: docs/kafka/lost-partition-of-transaction.md,
-/// docs/kafka/lost-decision-of-transaction.md.
+/// Detects two bugs in Kafka 4.4. In both bugs, a coordinator loads an uncommitted record and acts
+/// on it, but a later coordinator does not have that record.
+/// Source: docs/kafka/lost-partition-of-transaction.md, docs/kafka/lost-decision-of-transaction.md.
 class ForgottenRecords {
 public:
     using Events = EventOf<model::TransactionVerified, model::TransactionMarkersSent,
@@ -43,17 +46,18 @@ public:
 
     /// Requires: TransactionChecker::on_loaded() has seen the event.
     void on_event(const Events& event);
-    /// Keeps only the first use of a decision, whose markers are sent in several requests.
+    /// Adds a record. A decision can be used several times, because its markers are sent in several
+    /// requests. Only the first use is kept.
     void add(UncommittedRecord record);
-    /// Whether the latest coordinator has the partition in the transaction. If it lacks it, the
-    /// answer is taken for that of a replaced one.
+    /// Says whether the latest coordinator has the partition in the transaction. If the partition
+    /// is missing, the response is assumed to come from a former coordinator.
     enum class Latest : std::uint8_t { kHasIt, kLacksIt };
     void on(const model::TransactionVerified& fact, sim::EventId event, Latest latest);
-    /// Called when a coordinator has loaded a log in which the record of the event `written` is
-    /// missing or overwritten.
+    /// Called when a coordinator has loaded a log in which a record is missing or overwritten.
+    /// `written` is the event that wrote the record.
     void on_absent(sim::EventId written, sim::EventId loaded);
 
-    /// Returns the records that were used and forgotten.
+    /// Returns the records that one coordinator acted on and a later coordinator did not have.
     std::vector<UncommittedRecord> all() const;
 
 private:

@@ -12,15 +12,16 @@
 
 namespace assize::checkers {
 
-/// The errors that faults have put into responses, and that their clients have received.
+/// Tracks the errors that faults injected into responses and that clients received.
 class InventedErrors {
 public:
     using Events = EventOf<model::AnswerInvented, model::MessageSent, model::MessageReceived>;
 
-    /// Requires: the trace outlives this.
+    /// Requires: The trace outlives this object.
     explicit InventedErrors(const sim::Trace& trace) : trace_(trace) {}
 
-    /// See model::AnswerInvented. An empty text stands for none.
+    /// An injected error (see model::AnswerInvented). An empty string means that a field is not
+    /// set.
     struct Answer {
         std::string api;
         std::string error;
@@ -29,19 +30,20 @@ public:
         std::string partition;
         std::string group;
         std::string transactional_id;
-        std::string broker;       // The process.
-        std::string client = {};  // The process, which may be a broker too.
+        std::string broker;  // The name of the broker's process.
+        /// The name of the client's process. The client may be another broker.
+        std::string client = {};
         sim::EventId invented;
         sim::EventId received = sim::EventId(0);
     };
 
     void on_event(const Events& event);
 
-    /// In the order of their arrival.
+    /// Returns the errors in the order in which clients received them.
     const std::vector<Answer>& all() const { return all_; }
 
 private:
-    /// A broker's process, the host of a client, and a correlation id.
+    /// Identifies a request by the broker's process, the client's host and the correlation id.
     using Call = std::tuple<sim::ProcessId, sim::HostId, std::int32_t>;
 
     const sim::Trace& trace_;

@@ -11,8 +11,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the hosts of which a coordinator received a ConsumerGroupHeartbeat after a later one. The
-/// member had given up that request, and does not read the assignment in the response.
+/// Tracks the hosts whose ConsumerGroupHeartbeat requests reached a coordinator out of order. The
+/// member has already abandoned the late request, so it does not read the assignment in the
+/// response.
 /// Source: Kafka, GroupMetadataManager.consumerGroupHeartbeat, which sends an assignment only once.
 class LateHeartbeats {
 public:
@@ -31,7 +32,8 @@ public:
         }
     }
 
-    /// Returns the last such heartbeat since the process on the host started, or 0.
+    /// Returns the host's last late heartbeat since its process started, or 0 if no heartbeat was
+    /// late.
     sim::EventId last_of(std::optional<sim::HostId> host) const {
         const auto found = hosts_.find(host);
         return found == hosts_.end() ? sim::EventId(0) : found->second.last_late;
@@ -39,7 +41,8 @@ public:
 
 private:
     struct Host {
-        std::map<sim::ProcessId, std::int64_t> highest_ids;  // Correlation ids, by broker.
+        /// The highest correlation id that each broker has received.
+        std::map<sim::ProcessId, std::int64_t> highest_ids;
         sim::EventId last_late{0};
     };
 

@@ -8,7 +8,8 @@
 
 namespace assize::checkers {
 
-/// Tracks when each host last got an answer to a Metadata request, and to one of a group member.
+/// Tracks when each host last got a response to a Metadata request, and when it last got a response
+/// to a group member's request.
 class MetadataAnswers {
 public:
     using Events = EventOf<model::MessageSent>;
@@ -23,8 +24,8 @@ public:
         }
     }
 
-    /// Returns true if the consumer on a host got an answer. If a producer runs there, too, the
-    /// metadata may have been for that one.
+    /// Returns true if the consumer on `host` got a response after `since`. If the host also runs a
+    /// producer, a Metadata response does not count, because it may have been for the producer.
     bool has_answered_since(std::optional<sim::HostId> host, bool has_producer,
                             sim::EventId since) const {
         const auto last = last_.find(host);

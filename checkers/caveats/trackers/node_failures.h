@@ -22,20 +22,23 @@ public:
 
     struct FailedOperation {
         std::string directory;
-        std::string operation;  // As in LogDirectoryFailed.
+        std::string operation;  // The operation, as named in LogDirectoryFailed.
     };
     /// The state of a node since its last start.
     struct Node {
         std::optional<std::string> failed_directory = {};
-        std::vector<FailedOperation> failed_operations = {};  // One for each failed directory.
-        bool has_failed_again = false;  // A directory had failed in an earlier incarnation, too.
+        /// One entry for each failed directory.
+        std::vector<FailedOperation> failed_operations = {};
+        /// True if a directory also failed before an earlier restart of the node.
+        bool has_failed_again = false;
         bool has_metadata_failed = false;
-        bool has_log_twice = false;  // In two log directories.
+        bool has_log_twice = false;  // True if the same log exists in two log directories.
         std::optional<model::BrokerRegistered> registered = {};
-        /// The failures of the incarnations before, until the node is unfenced, or gets a request
-        /// of a controller.
+        /// The next two fields keep the failures from before the restart. They are cleared when the
+        /// node is unfenced or receives a request from a controller.
         bool had_log_twice = false;
-        std::optional<std::string> last_failed_directory = {};  // Only if it has failed again.
+        /// Set only if a directory has failed repeatedly.
+        std::optional<std::string> last_failed_directory = {};
         bool ever_had_failed_directory = false;
     };
 
@@ -44,10 +47,13 @@ public:
 
     void on_event(const Events& event);
 
-    const std::map<std::string, Node>& nodes() const { return nodes_; }  // By process.
-    /// Returns true if the controller has accepted a later registration of another incarnation.
+    /// Returns the nodes by process name.
+    const std::map<std::string, Node>& nodes() const { return nodes_; }
+    /// Returns true if the controller has accepted a later registration from another incarnation of
+    /// the same broker.
     bool is_replaced(const model::BrokerRegistered& own) const;
-    /// The last leader epoch in which a follower refused a batch that began below its log end.
+    /// Returns, for each partition, the last leader epoch in which a follower rejected a batch that
+    /// started below the follower's log end offset.
     const std::map<std::string, std::int32_t>& refusals() const { return refusals_; }
 
 private:

@@ -13,8 +13,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the replicas that a reassignment has created while their topic was being deleted, and
-/// that were not deleted afterwards. Requires: a cluster with ZooKeeper.
+/// Tracks the replicas that a reassignment created while their topic was being deleted, and that
+/// were not deleted afterwards.
+/// Requires: The cluster uses ZooKeeper.
 class RecreatedReplicas {
 public:
     using Events =
@@ -24,7 +25,7 @@ public:
     using Key = std::pair<std::string, std::int32_t>;
     struct Replica {
         sim::EventId created_at;
-        /// Its broker first refused the partition of another topic with that name.
+        /// The first time that the broker rejected the partition of a new topic with the same name.
         std::optional<sim::EventId> refused_at = std::nullopt;
     };
 
@@ -37,7 +38,8 @@ private:
     bool is_reassigned_during_deletion(const model::LeaderAndIsrSent& fact) const;
 
     const RunState& run_;
-    std::set<std::pair<std::string, std::int32_t>> reassigned_;  // Topic id and partition.
+    /// Pairs of a topic id and a partition.
+    std::set<std::pair<std::string, std::int32_t>> reassigned_;
     std::map<Key, Replica> replicas_;
 };
 

@@ -16,7 +16,8 @@ void StaleAssignments::on_event(const Events& event) {
         group.is_classic = changed->protocol == "classic";
         if (group.is_assigning) group.assigning_until = event.at;
         group.is_assigning = changed->to == "Assigning";
-        // The next coordinator knows nothing of a rebalance that has only begun.
+        // The flags stay set if the rebalance has only started, because the next coordinator would
+        // not know about that rebalance.
         if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
             group.has_new_partitions = group.has_skipped_assignment = false;
         }
@@ -62,7 +63,8 @@ void StaleAssignments::on(const model::MemberAssigned& fact) {
     group.most_assigned = std::max(group.most_assigned, group.assigned.size());
 }
 
-/// The leader of the group may have had old metadata, or a later generation may be lost.
+/// An added partition can be missing from the assignment because the group leader had old metadata,
+/// or because a later generation was lost.
 bool StaleAssignments::lacks_added_partition(const Group& group) {
     return std::ranges::any_of(group.added, [&](const std::string& added) {
         const bool has_topic = std::ranges::any_of(group.assigned, [&](const std::string& each) {

@@ -22,24 +22,30 @@ public:
     struct Group {
         std::int32_t coordinator_epoch = -1;
         bool is_classic = false;
-        /// Its coordinator has yet to compute the next assignment (KIP-848).
+        /// True if the coordinator has not yet computed the next assignment (KIP-848).
         bool is_assigning = false;
-        sim::Instant assigning_until = sim::Instant::origin();  // The last time before.
-        /// Partitions were added since its last rebalance.
+        /// The last time at which `is_assigning` was still true.
+        sim::Instant assigning_until = sim::Instant::origin();
+        /// True if partitions were added since the group's last rebalance.
         bool has_new_partitions = false;
-        /// All partitions that were added. A later assignment may still lack them.
+        /// All partitions that were added. They may still be missing from a later assignment.
         std::set<std::string, std::less<>> added = {};
-        /// A static member returned after that, without a rebalance (KIP-814).
+        /// True if a static member rejoined without a rebalance after partitions were added
+        /// (KIP-814).
         bool has_skipped_assignment = false;
-        /// A static member is returning, and waits for the answers to its requests.
+        /// True if a static member is rejoining and is waiting for the responses to its requests.
         bool is_returning = false;
-        /// The partitions that have an owner in the latest generation with an assignment, and the
-        /// most that ever had. The first round of a cooperative rebalance assigns fewer (KIP-429).
+        /// `assigned_in` is the latest generation that has an assignment, and `assigned` holds the
+        /// partitions that have an owner in that generation. `most_assigned` is the largest size
+        /// that `assigned` has had. The first round of a cooperative rebalance assigns fewer
+        /// partitions (KIP-429).
         std::int32_t assigned_in = -1;
-        std::int32_t assigned_by = -1;  // The coordinator epoch. A loss can repeat a generation.
+        /// The coordinator epoch of that assignment. A generation number can repeat after a data
+        /// loss.
+        std::int32_t assigned_by = -1;
         std::set<std::string, std::less<>> assigned = {};
         std::size_t most_assigned = 0;
-        /// A static member returned after such a round, and has nothing to revoke.
+        /// True if a static member rejoined after such a first round, and so has nothing to revoke.
         bool has_skipped_round = false;
     };
 

@@ -15,9 +15,10 @@
 
 namespace assize::checkers {
 
-/// Tracks the hosts that got an answer to ListOffsets, or OFFSET_OUT_OF_RANGE, from a leader that
-/// was replaced without knowing it. Kafka's leaders have no lease, so the end offset may be below
-/// committed records. Source: docs/caveats.md.
+/// Tracks the hosts that got a ListOffsets response or OFFSET_OUT_OF_RANGE from a leader that did
+/// not know that it had been replaced. Kafka's leaders have no lease, so such a leader may report
+/// an end offset that is below committed records.
+/// Source: docs/caveats.md.
 class StaleEndOffsets {
 public:
     using Events = EventOf<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
@@ -29,12 +30,12 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the last such answer about a topic that reached the host between two events.
+    /// Returns the last stale response about `topic` that reached `host` between the two events.
     std::optional<sim::EventId> find(std::optional<sim::HostId> host, const std::string& topic,
                                      sim::EventId from, sim::EventId to) const;
 
 private:
-    using Incarnation = std::pair<std::uint32_t, std::uint32_t>;  // Process and incarnation.
+    using Incarnation = std::pair<std::uint32_t, std::uint32_t>;  // A process and its incarnation.
     struct Led {
         const PartitionShadow* partition;
         model::LeaderEpoch epoch;

@@ -18,7 +18,7 @@ void StaleMinIsr::on_event(const Events& event) {
     }
 }
 
-/// Called when a broker begins to lead with a minimum, or changes its minimum.
+/// Called when a broker becomes the leader, or when the leader's min.insync.replicas changes.
 void StaleMinIsr::on_leader(const PartitionShadow& partition, Leader leader) {
     const LossOracle::PartitionState* state = losses_.in_force(partition);
     if (!state || state->leader != leader.broker) return;

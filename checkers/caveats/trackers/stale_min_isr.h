@@ -10,11 +10,12 @@
 
 namespace assize::checkers {
 
-/// The members of a partition's ELR that may lack committed records, because the leader had not
-/// learnt yet that min.insync.replicas was raised.
+/// Tracks the ELR members that may be missing committed records, because the leader had not yet
+/// learned that min.insync.replicas was raised.
 ///
-/// The controller adds a replica to the ELR by the new minimum, and the leader goes on committing
-/// records by the old one. The response to AlterPartition does not have the minimum.
+/// The controller uses the new minimum when it adds a replica to the ELR. Meanwhile, the leader
+/// continues to commit records with the old minimum. The AlterPartition response does not contain
+/// the minimum.
 /// Source: docs/kafka/stale-min-isr.md.
 class StaleMinIsr {
 public:
@@ -29,7 +30,7 @@ public:
     /// Called after each change of the committed state of the partition.
     void update(const PartitionShadow& partition);
 
-    /// Returns the first offset that a replica may lack.
+    /// Returns the first offset that may be missing from the broker's replica.
     std::optional<std::int64_t> may_lack_from(const PartitionShadow& partition,
                                               std::int32_t broker) const;
 
@@ -43,11 +44,13 @@ private:
 
     PartitionHistory& shadows_;
     const LossOracle& losses_;
-    std::int64_t changed_at_ = -1;  // The metadata offset of the last change of the minimum.
-    /// By node: the begin of the metadata that it applied last. Its logs follow all before that.
+    /// The metadata offset of the last change of min.insync.replicas.
+    std::int64_t changed_at_ = -1;
+    /// For each node, the first offset of the metadata that the node applied last. The node's logs
+    /// already use all settings from before that offset.
     std::map<std::int32_t, std::int64_t> metadata_begins_;
-    std::map<std::size_t, Leader> leaders_;  // By the number of the partition.
-    /// By the number of the partition and the broker: the first offset that the replica may lack.
+    std::map<std::size_t, Leader> leaders_;  // By partition number.
+    /// The first offset that may be missing from a replica, by partition number and broker.
     std::map<std::size_t, std::map<std::int32_t, std::int64_t>> behind_;
 };
 

@@ -13,8 +13,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the hosts that got an answer to Metadata from a broker that knew a topic, but not the
-/// partitions that had been added to it. A broker answers from its own image, however old that is.
+/// Tracks the hosts that got a Metadata response from a broker that knew a topic but not the
+/// topic's new partitions. A broker responds from its own metadata image, even if the image is out
+/// of date.
 /// Source: docs/caveats.md.
 class StalePartitionCounts {
 public:
@@ -23,7 +24,7 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns true if such a broker answered the host before an event.
+    /// Returns true if `host` got such a stale response about `topic` before the event `before`.
     bool has_reached(std::optional<sim::HostId> host, const std::string& topic,
                      sim::EventId before) const {
         const auto first = reached_.find({host, topic});
@@ -33,15 +34,16 @@ public:
 private:
     struct Topic {
         std::string name;
-        /// For each partition: its offset in the metadata log, or its zxid.
+        /// For each partition, the metadata offset or the zxid at which the partition was created.
         std::vector<std::int64_t> created_at;
     };
 
     bool lacks_partitions(const Topic& topic, std::int64_t applied) const;
 
-    std::map<std::string, Topic> topics_;             // By id.
-    std::map<sim::ProcessId, std::int64_t> applied_;  // The end of the metadata that a node has.
-    std::int64_t committed_ = 0;                      // The highest of these ends.
+    std::map<std::string, Topic> topics_;  // By topic id.
+    /// The end offset of the metadata that each node has applied.
+    std::map<sim::ProcessId, std::int64_t> applied_;
+    std::int64_t committed_ = 0;  // The highest value in `applied_`.
     std::map<std::pair<std::optional<sim::HostId>, std::string>, sim::EventId> reached_;
 };
 

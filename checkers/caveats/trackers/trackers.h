@@ -21,12 +21,12 @@
 
 namespace assize::checkers {
 
-/// The events that caveats need and that no checker keeps.
+/// The trackers, which record the events that caveats need and that no checker keeps.
 struct Trackers {
-    /// Requires: `run` outlives this, and sees each event first.
+    /// Requires: `state` outlives this object and receives each event first.
     Trackers(const RunState& state, WhiteBox& box) : run(state), white_box(box) {}
 
-    /// Adds the trackers that can find anything with the configuration of the run.
+    /// Adds the trackers that are relevant for the configuration of the run to the router.
     void add_to(Router& router);
 
     const RunState& run;

@@ -10,13 +10,14 @@
 
 namespace assize::checkers {
 
-/// Tracks the requests of transactional producers that took effect at a coordinator. With
-/// transaction.version below 2, these may be late ones of an earlier transaction (KIP-890).
+/// Tracks the requests from transactional producers that took effect at a coordinator. With
+/// transaction.version below 2, such a request may be a delayed request from an earlier transaction
+/// (KIP-890).
 class TransactionRequests {
 public:
     using Events = EventOf<model::TransactionStateChanged, model::OffsetPending>;
 
-    /// A decision that an EndTxn request has caused.
+    /// A decision to commit or abort that an EndTxn request caused.
     struct Decision {
         std::string transactional_id;
         sim::EventId ongoing_since;

@@ -12,8 +12,9 @@
 
 namespace assize::checkers {
 
-/// Tracks transactions whose coordinator had to send a marker to a partition that no UpdateMetadata
-/// had named since the start of its broker.
+/// Tracks the transactions whose coordinator had to send a marker to a partition that was missing
+/// from its metadata cache. No UpdateMetadata request had named the partition since the broker
+/// started.
 class UncachedPartitions {
 public:
     using Events = EventOf<model::PartitionMetadataCached, model::TransactionStateChanged,
@@ -23,13 +24,15 @@ public:
         std::string transactional_id;
         std::string partition;
         sim::EventId decided;
-        sim::EventId due;  // The decision, or the later load of it.
+        /// The event that made the marker due: the decision, or a later load of the decision.
+        sim::EventId due;
     };
 
     explicit UncachedPartitions(const RunState& run) : run_(run) {}
 
     void on_event(const Events& event);
-    /// Leaves out partitions that no broker cached afterwards: those were really deleted.
+    /// Returns the skipped markers. A partition that no broker cached afterwards is left out,
+    /// because that partition really was deleted.
     std::vector<Marker> markers() const;
 
 private:
@@ -41,7 +44,8 @@ private:
     const RunState& run_;
     std::map<std::pair<sim::ProcessId, sim::IncarnationId>, std::set<std::string>> caches_;
     std::map<std::string, sim::EventId> last_cached_;  // By partition.
-    std::map<std::string, Decision> decisions_;        // Incomplete ones, by transactional id.
+    /// The decisions of incomplete transactions, by transactional id.
+    std::map<std::string, Decision> decisions_;
     std::vector<Marker> markers_;
 };
 

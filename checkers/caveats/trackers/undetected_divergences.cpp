@@ -32,7 +32,8 @@ void UndetectedDivergences::on_log(const LogEvents& event) {
         });
 }
 
-/// Recovery trusts the segments below the recovery point, so it does not end the log at lost ones.
+/// Log recovery trusts the segments below the recovery point, so it does not truncate the log where
+/// such a segment has lost data.
 void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
                                       const PartitionShadow& partition, sim::EventId now) {
     const auto undone_from = box_.damage().undone_from(partition, fact.broker);
@@ -41,7 +42,7 @@ void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
     }
     const ReplicaShadow* shadow = partition.find(fact.broker);
     const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
-    // Compacted offsets are committed, so only an allowed loss allows their truncation.
+    // Compacted offsets are committed, so they may be truncated only after an allowed loss.
     const auto is_allowed = [&](const Loss& loss) {
         return loss.is_legal() && loss.is_in(partition.label);
     };
@@ -89,8 +90,8 @@ void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact
     }
 }
 
-/// A marker is removed delete.retention.ms after the records of its transaction. A replica that
-/// copies the log later may still have these records.
+/// Compaction removes a marker delete.retention.ms after it removed the records of the transaction.
+/// A replica that catches up later may still have these records, but never gets the marker.
 void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact,
                                                 const PartitionShadow& partition,
                                                 sim::EventId now) {
@@ -107,13 +108,15 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         const auto first = markers->second.lower_bound({each.first, 0});
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
         if (std::none_of(first, end, was_compacted)) continue;
-        // If it takes aborted records for committed ones, its cleaner removes earlier records.
+        // The difference starts at offset 0. If the replica treats aborted records as committed,
+        // its cleaner removes earlier records.
         add(partition, fact.broker, Why::kMissedMarker, 0, now);
     }
 }
 
-/// Adds the differences of followers that have more records of a leader's epoch than it has.
-/// Only Kafka with ZooKeeper lets a broker go on in its epoch after a restart.
+/// Adds a difference for each follower that has more records from the leader's epoch than the
+/// leader has. This happens only with ZooKeeper, where a broker can keep its leader epoch after a
+/// restart.
 void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
                                            const model::BecameLeader& fact, sim::EventId now) {
     const ReplicaShadow* own = partition.find(fact.broker.value());
@@ -126,8 +129,9 @@ void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
     }
 }
 
-/// A leader knows no epochs below its log start, so a follower truncates only down to there. No
-/// invariant compares deleted records, so first_in() need not know of it.
+/// A leader knows no epochs below its log start offset, so a follower does not truncate below that
+/// offset. No invariant compares deleted records, so first_in() does not need to report this
+/// difference.
 void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
                                             std::int64_t below, sim::EventId now) {
     if (partition.leaders.empty()) return;
@@ -138,8 +142,9 @@ void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, st
                        {.cause = Why::kDeletedEpoch, .from = 0, .end = below, .since = now});
 }
 
-/// A follower whose records are all deleted has no epoch for its fetch, and goes on from its end if
-/// the leader's log has grown that far. Called before it leads, when it may have later records.
+/// If all records of a follower are deleted, the follower has no epoch to send in its fetch. The
+/// follower then continues from its own log end, if the leader's log has reached that offset. This
+/// function is called before the follower becomes the leader, when it may have later records.
 void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition,
                                                 std::int32_t broker, sim::EventId now) {
     if (partition.leaders.empty()) return;
@@ -153,8 +158,9 @@ void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition
         {.cause = Why::kDeletedDivergence, .from = 0, .end = own->log_start, .since = now});
 }
 
-/// A leader that copied a compacted log takes the first batch that it got of an epoch for the begin
-/// of that epoch, so a follower truncates only down to there. Called before that follower leads.
+/// A leader that copied a compacted log assumes that each epoch starts at the first batch that it
+/// received from that epoch. A follower therefore does not truncate below that batch. This function
+/// is called before the follower becomes the leader.
 void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
                                               sim::EventId now) {
     const ReplicaShadow* own = partition.find(broker);
@@ -174,7 +180,8 @@ void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, 
     }
 }
 
-/// Adds a difference that begins at the first conflict below its end.
+/// Adds `difference` if the two logs conflict below `difference.end`. The added difference starts
+/// at the first conflict.
 void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
                                                const EpochRuns& of_leader,
                                                UndetectedDivergence difference) {
@@ -185,7 +192,7 @@ void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRu
     of_replicas_.try_emplace(replica, difference);
 }
 
-/// Adds a difference of all offsets from `from` on that any replica has now.
+/// Adds a difference that covers the offsets from `from` up to the highest log end of any replica.
 void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker, Why cause,
                                 std::int64_t from, sim::EventId now) {
     UndetectedDivergence difference{.cause = cause, .from = from, .end = from, .since = now};

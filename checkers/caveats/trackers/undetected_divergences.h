@@ -13,7 +13,8 @@
 
 namespace assize::checkers {
 
-/// The replicas with an UndetectedDivergence. Source: docs/caveats.md.
+/// Tracks the replicas that differ from other replicas without Kafka noticing.
+/// Source: docs/caveats.md.
 class UndetectedDivergences {
 public:
     using LogEvents = EventOf<model::LogTruncated, model::LogCreated, model::LogRestarted,
@@ -24,24 +25,28 @@ public:
     /// Requires: `box` outlives this object.
     explicit UndetectedDivergences(WhiteBox& box) : box_(box), shadows_(box.history().partitions) {}
 
-    /// Adds the differences of logs that are loaded, begin to lead, or delete records, and removes
-    /// all that a replica has truncated. Requires: the shadows do not show the event yet.
+    /// Adds the differences that appear when a replica loads its log, becomes the leader or deletes
+    /// records. Removes the differences that a replica has truncated.
+    /// Requires: The shadows (the checker's copies of the logs) have not been updated for the event
+    /// yet.
     void on_log(const LogEvents& event);
-    /// Adds the differences of replicas that miss a marker, if compaction was allowed to remove it.
-    /// Requires: the shadows show the event, and the open transactions do not.
+    /// Adds a difference for each replica that is missing a marker, if compaction was allowed to
+    /// remove the marker.
+    /// Requires: The shadows have been updated for the event, but the open transactions have not.
     void on_transaction(const TransactionEvents& event);
 
     /// Returns null if the replica has no difference now.
     const UndetectedDivergence* find(const PartitionShadow& partition, std::int32_t broker) const;
-    /// Returns the first difference that any replica of "orders-0" ever had, or null. Followers may
-    /// have copied it.
+    /// Returns the first difference that any replica of a partition such as "orders-0" ever had, or
+    /// null. Followers may have copied the difference since then.
     const UndetectedDivergence* first_in(std::string_view partition) const;
 
 private:
     using Why = UndetectedDivergence::Cause;
     struct Marker {
         sim::Instant written_at;
-        bool may_be_removed = false;  // A cleaner has passed it after delete.retention.ms.
+        /// True if a log cleaner has processed the marker after delete.retention.ms had passed.
+        bool may_be_removed = false;
     };
     /// By offset and epoch.
     using Markers = std::map<std::pair<std::int64_t, std::int32_t>, Marker>;
@@ -66,7 +71,7 @@ private:
 
     const WhiteBox& box_;
     PartitionHistory& shadows_;
-    /// The markers of each producer, by the number of the partition and the producer id.
+    /// The markers of each producer, by partition number and producer id.
     std::map<std::pair<std::size_t, std::int64_t>, Markers> markers_;
     bool has_cleaned_ = false;  // True after the first compaction of any log.
     std::map<ReplicaKey, UndetectedDivergence> of_replicas_;

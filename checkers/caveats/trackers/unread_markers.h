@@ -14,9 +14,9 @@
 
 namespace assize::checkers {
 
-/// The leaders that had read their log with a damaged record in it. A replica rebuilds its
-/// transactions from its log after a restart or a truncation, and misses the markers from that
-/// record on. It knows the markers that are written later.
+/// Tracks the leaders that have read their log while it contained a damaged record. After a restart
+/// or a truncation, a replica rebuilds its transaction state from its log. The replica misses all
+/// markers from the damaged record onwards, but it does see the markers that are written later.
 /// Source: docs/caveats.md.
 class UnreadMarkers {
 public:
@@ -26,7 +26,7 @@ public:
         std::string partition;  // "orders-0"
         std::int32_t broker;
         std::int64_t damaged_at;  // The first damaged offset.
-        sim::EventId read_at;     // The restart or truncation.
+        sim::EventId read_at;     // The restart or truncation that made the replica read its log.
         sim::EventId since;
     };
 

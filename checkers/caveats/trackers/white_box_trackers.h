@@ -9,9 +9,10 @@
 
 namespace assize::checkers {
 
-/// The trackers that get their events from the white box, and read the state of its checkers.
+/// The trackers that receive their events from WhiteBox and read the state of its checkers.
 struct WhiteBoxTrackers final : CauseTrackers {
-    /// Requires: the box has seen no event yet, and sees none after this object is destroyed.
+    /// Requires: `box` has received no event yet, and receives no event after this object is
+    /// destroyed.
     explicit WhiteBoxTrackers(WhiteBox& box)
         : checked(box),
           stale_min_isr(box.history().partitions, box.losses()),
@@ -35,7 +36,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
         const auto from = leader ? stale_min_isr.may_lack_from(partition, *leader) : std::nullopt;
         if (from) return Shortfall{Loss::Cause::kStaleMinIsr, *from};
         if (!checked.zookeeper()) return std::nullopt;
-        // KAFKA-14424: the ISR has only replicas that a reassignment added, and has dropped again.
+        // KAFKA-14424: the ISR contains only replicas that a reassignment added and then removed.
         const KafkaZnodes::Partition& znode = checked.zookeeper()->znodes().being_committed();
         const auto is_dropped = [&](std::int32_t id) {
             return !broker_lists::contains(znode.replicas, id) && znode.ever_adding.contains(id);
@@ -43,7 +44,8 @@ struct WhiteBoxTrackers final : CauseTrackers {
         if (!std::ranges::all_of(isr, is_dropped)) return std::nullopt;
         return Shortfall{.cause = Loss::Cause::kIsrDropped, .from = 0, .deletes_logs = true};
     }
-    /// KAFKA-14139: with ZooKeeper, a leader's request for a larger ISR may be older than a fault.
+    /// KAFKA-14139: with ZooKeeper, a leader may have requested the ISR expansion before a fault
+    /// damaged the replica.
     std::optional<Loss::Cause> why_tainted_may_join(const PartitionShadow& partition,
                                                     std::int32_t leader_epoch) const override {
         const bool is_by_leader =

@@ -16,8 +16,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the partitions that a coordinator (KIP-848) takes from a member without waiting for their
-/// revocation. Source: Kafka, CurrentAssignmentBuilder.ownsRevokedPartitions.
+/// Tracks withdrawals. In a withdrawal, a coordinator (KIP-848) takes a partition from a member
+/// without waiting for the member to revoke the partition.
+/// Source: Kafka, CurrentAssignmentBuilder.ownsRevokedPartitions.
 class Withdrawals {
 public:
     using Events =
@@ -25,10 +26,15 @@ public:
                 model::ConsumerRebalanceEnded, model::GroupStateChanged, model::MemberAssigned>;
 
     enum class Reason : std::uint8_t {
-        kStaticMemberLeft,  // It stays in the group, but releases what it had to revoke.
-        kLateHeartbeat,     // The one with which it had joined reports no partitions.
-        kNotTakenYet,       // It has not reported the partition, and may still take it.
-        kDowngrade,         // The target assignment was stored for it.
+        /// A static member left. It stays in the group, but the partitions that it had to revoke
+        /// are released.
+        kStaticMemberLeft,
+        /// The heartbeat with which the member joined arrived late, and reports no partitions.
+        kLateHeartbeat,
+        /// The member has not reported the partition yet, but may still take the partition.
+        kNotTakenYet,
+        /// A downgrade of the group stored the target assignment as the member's assignment.
+        kDowngrade,
     };
     struct Withdrawal {
         Reason reason;
@@ -36,10 +42,12 @@ public:
         std::string partition;
         std::string consumer;
         sim::EventId from;
-        sim::EventId until{0};  // The consumer gave the partition up; 0 if it has not.
+        /// The event in which the consumer gave up the partition, or 0 if it still has the
+        /// partition.
+        sim::EventId until{0};
     };
 
-    /// Requires: both outlive this object, and see each event first.
+    /// Requires: The arguments outlive this object and receive each event first.
     Withdrawals(const RunState& run, const LateHeartbeats& heartbeats)
         : run_(run), heartbeats_(heartbeats) {}
 
@@ -56,21 +64,22 @@ private:
         std::string member = {};
         std::int32_t generation = -1;
         Partitions owned = {};
-        sim::EventId stored_at{0};  // Its last assignment at the coordinator.
+        /// The event in which the coordinator last stored an assignment for this consumer.
+        sim::EventId stored_at{0};
         bool has_missed_downgrade = false;
     };
     struct Group {
         bool is_classic = true;
         std::int32_t coordinator_epoch = -1;
         std::map<std::string, Consumer> consumers = {};  // By process.
-        /// By member id: the partitions that were assigned last, and those that were withdrawn
-        /// before the member took them.
+        /// Both maps use the member id as the key. `stored` has the last assigned partitions.
+        /// `not_taken` has the partitions that were withdrawn before the member took them.
         std::map<std::string, Partitions> stored = {}, not_taken = {};
     };
 
     void on(const model::MemberAssigned& fact, sim::EventId event);
     void on(const model::PartitionAssigned& fact, const std::string& consumer, sim::EventId event);
-    /// An empty `partition` stands for all.
+    /// An empty `partition` means all partitions.
     void release(const std::string& consumer, std::string_view partition, sim::EventId event);
 
     const RunState& run_;

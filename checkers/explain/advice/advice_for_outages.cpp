@@ -10,7 +10,7 @@ namespace assize::checkers::advice_rules {
 
 namespace {
 
-/// Long enough for a pause of the JVM or a few lost heartbeats.
+/// This timeout is long enough to tolerate a JVM pause or a few lost heartbeats.
 constexpr sim::Duration kShortTimeout = sim::Duration::seconds(10);
 
 void shorten(Situation& run, const Outage& outage, std::string where, sim::Duration present,
@@ -19,7 +19,8 @@ void shorten(Situation& run, const Outage& outage, std::string where, sim::Durat
         run.propose(std::move(where), present, proposed);
 }
 
-/// Sets a number of the topic of an outage, if that changes it in the direction that helps.
+/// Proposes the value `kProposed` for a numeric setting of the topic that had the outage, if that
+/// change would help.
 template <std::int32_t TopicSetup::*kNumber, std::int32_t kProposed, class Helps>
 void of_topic(Situation& run, const Outage& outage) {
     const std::string_view name =
@@ -54,13 +55,13 @@ void more_voters(Situation& run, const Outage&) {
     if (present >= 5) return;
     std::set<std::string> racks;
     for (const NodeSetup& node : setup.nodes) racks.insert(node.rack);
-    // One of two racks has at least half of the voters, however many there are.
+    // With only two racks, one rack always has at least half of the voters.
     const std::string where = racks.size() == 2 && !racks.contains("") ? " in three racks" : "";
     run.propose("cluster", std::to_string(present) + (present == 1 ? " node" : " nodes"),
                 (present < 3 ? "3 nodes" : "5 nodes") + where);
 }
 
-/// Returns true if a consumer belongs to the group of an outage.
+/// Returns true if the consumer belongs to the group that had the outage.
 bool is_member(const ConsumerSetup& consumer, const Outage& outage) {
     return consumer.membership && consumer.membership->group == outage.subject;
 }
@@ -75,7 +76,7 @@ void member_session(Situation& run, const Outage& outage) {
     const bool is_of_brokers = outage.setting != "session.timeout.ms";
     for (const ConsumerSetup& each : run.setup.consumers) {
         if (!is_member(each, outage)) continue;
-        // Three heartbeats, by the defaults of either protocol.
+        // The proposed timeout equals three default heartbeat intervals of the group's protocol.
         shorten(run, outage, is_of_brokers ? "brokers" : each.name,
                 each.membership->session_timeout,
                 is_of_brokers ? sim::Duration::seconds(15) : kShortTimeout);
@@ -99,7 +100,7 @@ void transaction_timeout(Situation& run, const Outage& outage) {
 }
 
 struct OutageRow {
-    std::string_view key;  // Outage::setting
+    std::string_view key;  // Matched against Outage::setting.
     std::string_view cost;
     void (*find)(Situation& run, const Outage& outage);
 };
@@ -139,7 +140,8 @@ constexpr auto kOutageRows = std::to_array<OutageRow>({
     {"transaction.timeout.ms", "a transaction that takes longer is aborted", transaction_timeout},
 });
 
-/// Advises the own host name to each broker that advertises an address that clients cannot reach.
+/// For each broker that advertises an address that clients cannot reach, proposes the broker's own
+/// host name instead.
 void add_addresses(std::vector<Advice>& advice, const RunConfig& setup) {
     constexpr const char* kKey = "advertised.listeners";
     for (const NodeSetup& node : setup.nodes) {

@@ -9,7 +9,7 @@ namespace assize::checkers::advice_rules {
 
 namespace {
 
-/// Consumers of the final check are not the user's.
+/// Returns false for the consumers that Assize itself adds for the final check.
 bool is_of_user(const ConsumerSetup& consumer) {
     return !consumer.name.starts_with("reader-");
 }
@@ -19,13 +19,13 @@ bool is_violated(const Situation& run, Property property) {
     return found && found->status == Status::kViolated;
 }
 
-/// Returns true if the delivery of records has a count of that name.
+/// Returns true if the verdict on at-least-once delivery has a counter with the given name.
 bool has_exposure(const Situation& run, const std::string& name) {
     const PropertyVerdict* delivery = run.verdict.find(Property::kAtLeastOnce);
     return delivery && delivery->exposure.contains(name);
 }
 
-/// Returns true if a group or pipeline repeated or skipped records for a cause of that kind.
+/// Returns true if a group or pipeline repeated or skipped records for the given kind of cause.
 bool has_group_cause(const Situation& run, std::string_view kind) {
     const auto has_it = [&](const auto& each) {
         return std::ranges::count(each.causes, kind, &GroupCause::kind) > 0;
@@ -36,7 +36,7 @@ bool has_group_cause(const Situation& run, std::string_view kind) {
 
 enum class SkippedBy : bool { kOffsetReset, kCommit };
 
-/// Returns true if a group skipped records in that way.
+/// Returns true if the group skipped records in the given way.
 bool has_skipped(const Situation& run, const std::string& group, SkippedBy way) {
     const auto& groups = run.verdict.groups;
     const auto found = std::ranges::find(groups, group, &GroupSummary::group);
@@ -91,8 +91,9 @@ void auto_offset_reset(Situation& run) {
     }
 }
 
-/// Proposes a change to the members that commit at that time, if their group skipped records.
-/// No time of commits prevents what auto.offset.reset skips.
+/// Proposes a change for each member that commits at the time `commits`, if its group skipped
+/// records. Records that auto.offset.reset skipped do not count, because committing at another time
+/// would not help.
 void change_commits(Situation& run, CommitTime commits, const char* present, const char* proposed) {
     for (const ConsumerSetup& consumer : run.setup.consumers) {
         if (!consumer.membership || consumer.membership->commits != commits) continue;
@@ -126,7 +127,7 @@ std::vector<const ConsumerSetup*> slow_members(const Situation& run) {
     return slow;
 }
 
-/// Returns the number of records that take half of max.poll.interval.ms.
+/// Returns the number of records that the member can process in half of max.poll.interval.ms.
 std::int64_t records_in_time(const MembershipSetup& member) {
     return member.max_poll_interval / (member.processing * 2);
 }
@@ -150,7 +151,7 @@ void max_poll_interval(Situation& run) {
 
 // --- Retention.
 
-/// Returns the topics of `expired` in which a consumer was too late for some records.
+/// Returns the topics from `expired` in which records were deleted before a consumer read them.
 std::vector<const TopicSetup*> read_too_late(const Situation& run,
                                              const std::set<std::string>& expired) {
     std::set<std::string> topics = run.affected.unread;
@@ -241,13 +242,13 @@ constexpr std::string_view kLaterEviction = "a group waits longer for a member t
 constexpr std::string_view kMorePolls = "the application calls poll() and commits more often";
 
 constexpr auto kProcessingRows = std::to_array<AdviceRow>({
-    // --- Torn transactions, and records of aborted ones.
+    // --- Torn transactions, and records from aborted transactions.
     {Impact::kTorn, Property::kReadCommitted, "isolation.level",
      "consumers get the records of a transaction only after it has ended", isolation_level},
     {Impact::kTorn, Property::kAtomicity, "transaction.version",
      "brokers and producers need Kafka 4.0 or later", transaction_version},
 
-    // --- Skipped: passed by a consumer, or deleted before it came to them.
+    // --- Skipped records: a consumer passed over them, or they were deleted before it read them.
     {Impact::kSkipped, Property::kAtLeastOnce, "auto.offset.reset",
      "a consumer without a valid position reads all records that the log still has",
      auto_offset_reset},
@@ -260,7 +261,7 @@ constexpr auto kProcessingRows = std::to_array<AdviceRow>({
     {Impact::kSkipped, kAnyProperty, "retention.bytes",
      "only retention.ms limits the disk space of the topic", retention_bytes},
 
-    // --- Repeated: in the log twice, or with two results.
+    // --- Repeated records: they are in the log twice, or have two results.
     {Impact::kRepeated, Property::kAtMostOnce, "enable.idempotence",
      "idempotence requires acks=all, and at most 5 requests in flight", idempotence},
     {Impact::kRepeated, Property::kAtMostOnce, "acks", "each send waits for all in-sync replicas",

@@ -46,9 +46,10 @@ void heartbeat_interval(Situation& run) {
 
 // --- Sizes and timeouts of sends.
 
-/// Returns a limit above `limit` that a record with a value of that size does not exceed.
+/// Returns a new size limit that is above `limit` and fits a record with `largest_value` bytes.
 std::int64_t size_for(std::int64_t largest_value, std::int64_t limit) {
-    constexpr std::int64_t kOverhead = 512;  // Of a batch with one record: key, headers, fields.
+    // The bytes that a batch with one record needs for the key, the headers and its own fields.
+    constexpr std::int64_t kOverhead = 512;
     const auto needed = static_cast<std::uint64_t>(std::max(largest_value + kOverhead, limit + 1));
     return static_cast<std::int64_t>(std::bit_ceil(needed));
 }
@@ -62,7 +63,7 @@ void max_request_size(Situation& run) {
 }
 
 void max_message_bytes(Situation& run) {
-    // A record that its producer refused may exceed the limit of the topic, too.
+    // A record that the producer itself rejected may also exceed the topic's limit.
     AffectedNames names = run.affected.too_large;
     const AffectedNames& unsent = run.affected.too_large_to_send;
     names.producers.insert(unsent.producers.begin(), unsent.producers.end());
@@ -91,7 +92,7 @@ constexpr auto request_timeout = default_timeout<&ProducerSetup::request_timeout
 
 // --- The settings that a ClientError names.
 
-/// Proposes a value for the row's key wherever it is behind a refusal.
+/// Proposes a new value for the row's key, for each rejection that this key caused.
 void for_refusals(Situation& run, const std::function<std::string(const ClientError&)>& value_for) {
     for (const ClientError& error : run.verdict.run_impact.client_errors) {
         const auto setting = std::ranges::find(error.settings, run.key, &KeySetting::key);
@@ -109,12 +110,13 @@ void to_name_of_client(Situation& run) {
     for_refusals(run, [](const ClientError& error) { return error.client; });
 }
 
-/// Proposes the value of the error's last setting: the one that the key conflicts with.
+/// Proposes the value of the setting that the key conflicts with. This is the last setting that the
+/// error lists.
 void to_other_setting(Situation& run) {
     for_refusals(run, [](const ClientError& error) { return error.settings.back().value; });
 }
 
-/// Requires: the settings of the error are the key, its minimum and its maximum.
+/// Requires: The error lists three settings: the key, its minimum and its maximum.
 void to_nearest_limit(Situation& run) {
     for_refusals(run, [](const ClientError& error) {
         const auto number = [&](std::size_t i) {
@@ -135,7 +137,7 @@ constexpr auto kRejectionRows = std::to_array<AdviceRow>({
      "the first write of a transaction to each partition needs one more request",
      transaction_verification},
 
-    // --- Refused although nothing was wrong with the cluster.
+    // --- Rejections by a healthy cluster.
     {Impact::kRefused, kAnyProperty, "max.request.size", "each request can use more memory",
      max_request_size},
     {Impact::kRefused, kAnyProperty, "max.message.bytes",
@@ -177,7 +179,7 @@ constexpr auto kRejectionRows = std::to_array<AdviceRow>({
      "a consumer without a valid position reads all records that the log still has",
      [](Situation& run) { to_value(run, "earliest"); }},
 
-    // --- Elections although nothing was wrong with the cluster.
+    // --- Elections in a healthy cluster.
     {Impact::kUnstable, kAnyProperty, "broker.heartbeat.interval.ms",
      "brokers send more requests to the controller", heartbeat_interval},
 });

@@ -13,7 +13,7 @@ namespace assize::checkers::advice_rules {
 
 namespace {
 
-/// A partition survives the loss of one broker, and takes sends meanwhile.
+/// With these values, a partition survives the loss of one broker and still accepts writes.
 constexpr std::int32_t kReplicas = 3;
 constexpr std::int32_t kInSync = 2;
 
@@ -33,7 +33,7 @@ void propose_reassignment(Situation& run, std::string_view partition, const Brok
                 fmt::format("[{}]", fmt::join(proposed, ", ")));
 }
 
-/// Returns the losses of the user's records in which faults hit all replicas that could lead.
+/// Returns the losses in the user's topics in which faults hit every replica that could be elected.
 std::vector<const Loss*> losses_by_faults(const Situation& run) {
     std::vector<const Loss*> found;
     for (const Loss& loss : run.state.losses().losses()) {
@@ -44,7 +44,8 @@ std::vector<const Loss*> losses_by_faults(const Situation& run) {
     return found;
 }
 
-/// Returns true if faults took the records from all replicas at once, and these were enough.
+/// Returns true if the partition had enough replicas, but faults destroyed the records on all
+/// replicas at once.
 bool was_lost_everywhere(const Situation& run, const std::string& partition) {
     const LossOracle& losses = run.state.losses();
     const LossOracle::PartitionState* state = losses.in_force(partition);
@@ -60,7 +61,7 @@ bool was_lost_everywhere(const Situation& run, const std::string& partition) {
            (losses.may_be_gone_from(partition) && std::ranges::all_of(state->replicas, was_struck));
 }
 
-/// Returns true if records were lost because of a bug of Kafka, which has its own workaround.
+/// Returns true if records were lost because of a Kafka bug. Such a bug has its own workaround.
 bool is_lost_by_bug(const Situation& run) {
     return std::ranges::any_of(run.verdict.run_impact.impacts, [&](const ImpactTotal& each) {
         const PropertyVerdict* property = run.verdict.find(each.property);
@@ -120,7 +121,8 @@ void replicas_in_other_racks(Situation& run) {
             if (state->replicas.contains(node.id)) racks.insert(node.rack);
         }
         if (racks.size() != 1 || racks.contains("")) continue;
-        // One replica stays. Brokers of other racks replace the rest, the last ones first.
+        // Keep at least one replica. Replace the others with brokers from other racks, starting
+        // with the last replica.
         Brokers proposed = state->replicas, replaceable = state->replicas;
         for (const NodeSetup& node : run.setup.nodes) {
             if (!node.is_broker || replaceable.size() < 2 || !racks.insert(node.rack).second)
@@ -153,7 +155,7 @@ void replication_factor_for_lost(Situation& run) {
 }
 
 void replication_factor_for_stuck(Situation& run) {
-    // Another replica helps only a partition without a leader, and only if it can be elected.
+    // An extra replica helps only if the partition has no leader and an election is possible.
     if (!run.state.has_quorum() || run.state.white_box().metadata_lost()) return;
     std::set<std::string> topics;
     for (const PartitionOutage& outage : run.verdict.run_impact.outages) {
@@ -172,7 +174,8 @@ void min_insync_replicas(Situation& run) {
     }
 }
 
-/// With them, replicas that left an ISR below min.insync.replicas may still lead (KIP-966).
+/// With ELR, a replica can still be elected if it left the ISR while the ISR was smaller than
+/// min.insync.replicas (KIP-966).
 void eligible_leader_replicas(Situation& run) {
     const auto is_of_election = [](const Loss& loss) {
         return loss.cause == Loss::Cause::kAllLost || loss.cause == Loss::Cause::kUncleanElection;
@@ -196,7 +199,7 @@ void flush_messages(Situation& run) {
 }
 
 constexpr auto kReplicationRows = std::to_array<AdviceRow>({
-    // --- Lost: acknowledged, and in no log.
+    // --- Lost records: they were acknowledged but are not in any log.
     {Impact::kLost, Property::kAckedSurvives, "acks", "each send waits for all in-sync replicas",
      acks_for_lost},
     {Impact::kLost, Property::kAckedSurvives, "unclean.leader.election.enable",

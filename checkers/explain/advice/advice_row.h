@@ -18,7 +18,7 @@ class ImpactCollector;
 
 namespace assize::checkers::advice_rules {
 
-/// The producers and topics that have records of one kind, by name.
+/// The names of the producers and topics whose records were affected in one way.
 struct AffectedNames {
     std::set<std::string> producers = {};
     std::set<std::string> topics = {};
@@ -26,20 +26,20 @@ struct AffectedNames {
 
 /// The producers and topics whose sends were affected.
 struct AffectedSends {
-    AffectedNames lost = {};               // Acknowledged, and in no log.
-    AffectedNames repeated = {};           // In a log more than once.
-    AffectedNames too_large = {};          // Refused by a leader: MESSAGE_TOO_LARGE.
-    AffectedNames too_large_to_send = {};  // The same by the producer itself.
-    AffectedNames timed_out = {};          // Failed with REQUEST_TIMED_OUT.
-    // Topics.
-    std::set<std::string> unread = {};           // A group came too late for some records.
-    std::set<std::string> expired_by_time = {};  // retention.ms deleted records ...
-    std::set<std::string> expired_by_size = {};  // ... or retention.bytes did.
+    AffectedNames lost = {};               // The records were acknowledged but are not in any log.
+    AffectedNames repeated = {};           // The records are in a log more than once.
+    AffectedNames too_large = {};          // A leader rejected the records with MESSAGE_TOO_LARGE.
+    AffectedNames too_large_to_send = {};  // The producer itself rejected the records as too large.
+    AffectedNames timed_out = {};          // The sends failed with REQUEST_TIMED_OUT.
+    // The following sets contain topic names.
+    std::set<std::string> unread = {};           // Records were deleted before a group read them.
+    std::set<std::string> expired_by_time = {};  // Records were deleted because of retention.ms.
+    std::set<std::string> expired_by_size = {};  // Records were deleted because of retention.bytes.
 };
 
 /// The value of a key as a user writes it. A duration is written in milliseconds.
 struct ValueText {
-    // The constructors are not explicit, so that a rule can pass its values as they are.
+    // The constructors are not explicit, so that a rule can pass its values without a conversion.
     ValueText(std::string words) : text(std::move(words)) {}
     ValueText(const char* words) : text(words) {}
     ValueText(std::int64_t number) : text(std::to_string(number)) {}
@@ -48,34 +48,38 @@ struct ValueText {
     std::string text;
 };
 
-/// A run as one row of a table of advice sees it. It collects the changes that the row proposes.
+/// The input for one row of an advice table. It also collects the changes that the row proposes.
 struct Situation {
     const Verdict& verdict;
     const RunConfig& setup;
     const AffectedSends& affected;
     const RunState& state;
     const ImpactCollector& impacts;
-    std::string_view key = {};         // The key of the row.
-    std::vector<Advice> changes = {};  // Their property and their cost are not filled in.
+    std::string_view key = {};  // The key of the row.
+    /// The proposed changes. Their `property` and `cost` are not filled in yet.
+    std::vector<Advice> changes = {};
 
-    /// Proposes another value of the key. `where` is as in Advice.
+    /// Proposes a new value for the key. `where` has the same meaning as in Advice.
     void propose(std::string where, ValueText present, ValueText proposed);
 
-    /// Both return the setups for these names, and skip a name that the run does not have.
+    /// These functions return the setups for the given names. They skip names that the run does not
+    /// have.
     std::vector<const ProducerSetup*> producers(const std::set<std::string>& names) const;
     std::vector<const TopicSetup*> topics(const std::set<std::string>& names) const;
 
-    /// Returns true if a key is among the causes of an error that the client returned.
+    /// Returns true if `setting` is one of the causes of an error that the client returned.
     bool has_error_by(std::string_view client, std::string_view setting) const;
-    /// Returns true if only losses of power took the records: no disk was lost, or ignored syncs.
+    /// Returns true if power losses alone destroyed the records, which means that no disk was lost
+    /// and no disk ignored syncs.
     bool is_by_power_loss(const Loss& loss) const;
 };
 
-/// A row of the table: for this impact, with this configuration, another value of the key would
-/// have prevented it.
+/// A row of the advice table. It names an impact, and a configuration key whose value could have
+/// prevented that impact.
 struct AdviceRow {
     Impact impact;
-    std::optional<Property> property;  // That would have held.
+    /// The guarantee that would have held with the proposed value.
+    std::optional<Property> property;
     std::string_view key;
     std::string_view cost;
     /// Proposes a change for each client, topic or cluster whose value made the impact possible.
@@ -84,7 +88,7 @@ struct AdviceRow {
 
 inline constexpr std::nullopt_t kAnyProperty = std::nullopt;
 
-/// Returns the whole table. The rows of one impact are in the order in which a report lists their
+/// Returns the whole table. Rows for the same impact are in the order in which a report lists their
 /// advice. Each row is tested by tests/scenarios/advice.
 std::vector<AdviceRow> advice_table();
 
@@ -94,9 +98,9 @@ std::span<const AdviceRow> processing_rows();
 std::span<const AdviceRow> rejection_rows();
 
 /// Appends the changes that would have prevented or shortened the outages of a run, starting with
-/// the longest outage. It skips a change if `advice` has the same key in the same place. No change
-/// trades records for availability, as unclean elections or min.insync.replicas=1 would.
-/// Each row of its table is tested by tests/scenarios/advice.
+/// the longest outage. Skips a change if `advice` already changes the same key in the same place.
+/// Never proposes a change that risks records to gain availability, such as unclean elections or
+/// min.insync.replicas=1. Each row of the outage table is tested by tests/scenarios/advice.
 void add_advice_for_outages(std::vector<Advice>& advice, const Situation& situation);
 
 }  // namespace assize::checkers::advice_rules

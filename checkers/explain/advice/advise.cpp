@@ -47,7 +47,7 @@ AffectedSends find_affected_sends(const state::Ledger& ledger,
             const std::string& error = ledger.word(send.error);
             if (error == "REQUEST_TIMED_OUT") add_to(affected.timed_out);
             if (error != "MESSAGE_TOO_LARGE") continue;
-            // A record that exceeds max.request.size gets into no batch.
+            // A record that exceeds max.request.size is never added to a batch.
             add_to(send.batch == state::kNoNumber ? affected.too_large_to_send
                                                   : affected.too_large);
         }
@@ -114,7 +114,8 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
     std::set<Impact> treated;
     for (const ImpactTotal& impact : verdict.run_impact.impacts) {
         if (!treated.insert(impact.impact).second) continue;
-        // Each refusal by security has its own remedy, and no timeout helps against it.
+        // Each authentication or authorization failure has its own fix, and a longer timeout does
+        // not help.
         if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
         for (const advice_rules::AdviceRow& row : advice_rules::advice_table()) {
             if (row.impact != impact.impact) continue;

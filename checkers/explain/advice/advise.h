@@ -10,10 +10,10 @@ namespace assize::checkers {
 
 class ImpactCollector;
 
-/// Returns the changes of the configuration that would have prevented the impacts of a run, those
-/// for the worst impact first, and each value of a client, topic or cluster once. The changes
-/// that would have prevented or shortened its outages follow.
-/// Requires: the verdict has its RunImpact.
+/// Returns the configuration changes that would have prevented the impacts of a run, starting with
+/// the worst impact. Each setting of a client, topic or cluster appears only once. The list ends
+/// with the changes that would have prevented or shortened outages.
+/// Requires: The RunImpact of the verdict is filled in.
 std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
                            const std::vector<GroupDelivery::Part>& parts,
                            const ImpactCollector& impacts);

@@ -10,21 +10,24 @@
 
 namespace assize::checkers {
 
-/// The most steps of a witness that show its causes. The others show the impact.
+/// The maximum number of steps in a witness that show causes. The other steps show the impact. A
+/// witness is the list of events that shows how a violation happened.
 inline constexpr std::size_t kMaxCauses = 4;
 
-/// A few steps that often precede a broken promise. Invariant: 1 to kMaxCauses steps, in order.
+/// A short sequence of steps that often precedes a violation.
+/// Invariant: `steps` has 1 to kMaxCauses elements, in chronological order.
 struct CausalEvent {
     enum class Kind : std::uint8_t { kOther, kTruncation, kElectionAfterTruncation };
 
     std::vector<WitnessStep> steps;
     Kind kind = Kind::kOther;
-    sim::EventId effect = steps.back().event;  // The event at which it changes the state.
+    sim::EventId effect = steps.back().event;  // The event at which this cause changes the state.
 };
 
-/// Returns the steps of the last two causes up to the impact. A truncation alone counts only if
-/// it is the impact, or if there is nothing else: all followers make one after an election, which
-/// would hide the cause. Requires: causes are sorted by their effects.
+/// Returns the steps of the last two causes up to the event `impact`. A plain truncation counts
+/// only if it is the impact itself or if no other cause exists. The reason is that all followers
+/// truncate after an election, and these truncations would hide the real cause.
+/// Requires: `causes` is sorted by `effect`.
 std::vector<WitnessStep> causes_among(std::span<const CausalEvent> causes, sim::EventId impact);
 
 }  // namespace assize::checkers

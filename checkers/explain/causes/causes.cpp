@@ -19,14 +19,16 @@ bool is_about_controllers(const PropertyVerdict& verdict) {
     return row && row->category == PropertyCategory::kControl;
 }
 
-/// Returns the event at which the impact occurs. A record is lost before a reader misses it.
+/// Returns the event at which the impact occurs. For a lost record, this is the loss itself and not
+/// the later read that misses the record.
 sim::EventId impact_of(const std::vector<WitnessStep>& witness) {
     const auto promise = std::ranges::find(witness, kThePromise, &WitnessStep::role);
     const bool shows_loss = witness.end() - promise > 2;
     return witness[witness.size() - (shows_loss ? 2 : 1)].event;
 }
 
-/// The last step of the witness keeps its role. Requires: at most kMaxCauses causes.
+/// Adds the causes to the witness. The last step of the witness keeps its role.
+/// Requires: `causes` has at most kMaxCauses steps.
 void add_causes(std::vector<WitnessStep>& witness, std::vector<WitnessStep> causes) {
     std::erase_if(causes,
                   [&](const WitnessStep& step) { return step.event >= witness.back().event; });
@@ -41,7 +43,7 @@ void add_causes(std::vector<WitnessStep>& witness, std::vector<WitnessStep> caus
     keep_few(witness);
 }
 
-/// Returns the last steps of a violation, for the witness of a later one.
+/// Returns the last steps of the violation `first`, to be shown as causes of a later violation.
 std::vector<WitnessStep> as_causes(const PropertyVerdict& first) {
     std::vector<WitnessStep> steps = first.witness;
     std::erase_if(steps, [](const WitnessStep& step) {

@@ -10,11 +10,13 @@
 
 namespace assize::checkers {
 
-/// Adds causes to the witnesses of broken promises, which otherwise show only the impact.
+/// Adds causes to the witness of each violation. A witness is the list of events that shows how a
+/// violation happened. Without the causes, a witness shows only the impact.
 ///
-/// The causes are events that precede the impact: a late EndTxn, or those in its partition. A
-/// promise that has none gets the steps of the first violation of the run: one bug often breaks
-/// several promises in turn. A first violation of a `control.` promise replaces the causes, too.
+/// The causes are events before the impact: a late EndTxn request, or events in the affected
+/// partition. If no cause is found, the steps of the run's first violation are used instead,
+/// because one bug often violates several guarantees in turn. If the run's first violation is of a
+/// `control.` guarantee, its steps replace the causes that were found.
 class Causes {
 public:
     /// Requires: the arguments outlive this object.
@@ -22,11 +24,11 @@ public:
            const PartitionHistory& shadows, const state::Ledger& ledger)
         : replication_(trace, processes, shadows), metadata_(trace), transactions_(ledger) {}
 
-    /// Requires: the shadows get each event before the router does.
+    /// Requires: `shadows` receives each event before the router does.
     void add_to(Router& router);
 
-    /// The causes replace the first steps of a witness, but not the acknowledgement, if there is no
-    /// room.
+    /// Adds the causes to each witness. If a witness is full, the causes replace its first steps,
+    /// except for the acknowledgement.
     void explain(std::vector<PropertyVerdict>& properties) const;
 
 private:

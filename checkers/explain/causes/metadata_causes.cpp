@@ -55,7 +55,8 @@ void MetadataCauses::on(const model::KraftHighWatermarkAdvanced& fact, sim::Even
     }
 }
 
-/// Shows the loss of the new controller, or else that of another node.
+/// Shows the records that the new controller lost. If the controller lost no records, shows the
+/// records that another node lost.
 void MetadataCauses::on(const model::KraftElectionWon& fact, sim::EventId event) {
     if (fact.pre_vote) return;
     std::vector<WitnessStep> steps;

@@ -12,10 +12,10 @@
 
 namespace assize::checkers {
 
-/// Collects the causes in the metadata log:
-/// - a node loses records in a restart, which may have been committed before it had synced them
-///   (KAFKA-10533);
-/// - a controller is elected after such a loss.
+/// Collects the possible causes of violations in the metadata log:
+/// - A node loses records in a restart. The records may have been committed before the node synced
+///   them (KAFKA-10533).
+/// - A controller is elected after such a loss.
 class MetadataCauses {
 public:
     using Events = EventOf<model::BatchAppended, model::RecoveryPointMoved, model::LogTruncated,
@@ -33,9 +33,12 @@ private:
     struct Node {
         std::int64_t log_end = 0;
         std::int64_t synced_end = 0;
-        std::int64_t committed_end = 0;  // The last high watermark of a leader within its log ...
-        sim::EventId committed_at{0};    // ... and its event.
-        std::vector<WitnessStep> loss;   // Empty if it has appended since.
+        /// The last high watermark of a leader that was within this node's log.
+        std::int64_t committed_end = 0;
+        sim::EventId committed_at{0};  // The event that set `committed_end`.
+        /// The steps that show how the node lost records. Empty if the node has appended since
+        /// then.
+        std::vector<WitnessStep> loss;
     };
 
     void on_log(const Events& event);

@@ -80,7 +80,7 @@ void ReplicationCauses::on_log(const Events& event, Partition& partition) {
     }
 }
 
-/// Looks only at the first fetch in each epoch of the leader.
+/// Examines only the follower's first fetch in each leader epoch.
 void ReplicationCauses::on(const model::FollowerStateUpdated& fact, sim::EventId event,
                            Partition& partition) {
     const std::int32_t id = fact.follower.value(), epoch = fact.leader_epoch.value();
@@ -126,7 +126,7 @@ void ReplicationCauses::on(const model::HighWatermarkMoved& fact, sim::EventId e
     partition.causes.push_back(
         {.steps = {{leader.shrinks_since, "not confirmed by the controller yet"},
                    {event, fmt::format("does not wait for broker {}", *passed)}}});
-    leader.leaving.clear();  // One cause for each request.
+    leader.leaving.clear();  // Record only one cause for each request.
 }
 
 void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId event,

@@ -17,14 +17,14 @@
 
 namespace assize::checkers {
 
-/// Collects the causes in the replication of each partition:
-/// - a follower truncates its log to its own high watermark (KIP-101);
-/// - a leader counts the fetch of a follower whose log differs from its own (KIP-279);
-/// - a leader counts a fetch of an older leader epoch (KIP-320);
-/// - a follower's answer makes a consumer reset its position;
-/// - a leader no longer waits for a replica whose removal from the ISR is not confirmed (KIP-497);
-/// - a replica joins the ISR by a request from before its restart (KIP-903);
-/// - a replica is elected that has lost records in a restart (KIP-966).
+/// Collects the possible causes of violations in the replication of each partition:
+/// - A follower truncates its log to its own high watermark (KIP-101).
+/// - A leader counts a fetch from a follower whose log differs from the leader's log (KIP-279).
+/// - A leader counts a fetch from an older leader epoch (KIP-320).
+/// - A follower's response makes a consumer reset its position.
+/// - A leader stops waiting for a replica before its removal from the ISR is confirmed (KIP-497).
+/// - A replica joins the ISR through a request that was sent before its restart (KIP-903).
+/// - A replica is elected after it lost records in a restart (KIP-966).
 class ReplicationCauses {
 public:
     using Events =
@@ -41,7 +41,7 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the causes in the first partition among the subjects that has any.
+    /// Returns the causes of the first partition in `subjects` that has causes.
     std::span<const CausalEvent> about(const std::vector<SubjectRange>& subjects) const;
 
 private:
@@ -49,18 +49,22 @@ private:
         sim::ProcessId process{0};
         std::int32_t leader_epoch = -1;
         bool follows = false;
-        std::int32_t fetched_in = -1;  // The epoch of the leader that counted its last fetch.
+        /// The leader epoch in which the leader counted this replica's last fetch.
+        std::int32_t fetched_in = -1;
         std::int64_t log_end = 0;
-        std::optional<WitnessStep> shortened;  // Unless it has appended since.
-        bool has_truncated = false;            // That step is a truncation, and not a restart.
-        sim::EventId proposed_at{0};           // The request to let it join the ISR ...
-        std::int64_t proposed_as = -1;         // ... with this broker epoch ...
-        std::int64_t proposed_in = -1;         // ... in this partition epoch.
+        /// The step that shortened the log. Empty if the replica has appended since then.
+        std::optional<WitnessStep> shortened;
+        /// True if `shortened` is a truncation, and false if it is a restart.
+        bool has_truncated = false;
+        sim::EventId proposed_at{0};    // The request to add this replica to the ISR.
+        std::int64_t proposed_as = -1;  // The replica's broker epoch in that request.
+        std::int64_t proposed_in = -1;  // The partition epoch of that request.
 
-        // The state of a leader.
+        // The following fields are used while the replica is the leader.
         std::map<std::int32_t, std::int64_t> fetched;  // The last fetch offset of each follower.
-        sim::EventId shrinks_since{0};                 // The request for a smaller ISR ...
-        std::vector<std::int32_t> leaving;             // ... without these, until its answer.
+        sim::EventId shrinks_since{0};                 // The request to shrink the ISR.
+        /// The replicas that this request removes. Cleared when the response arrives.
+        std::vector<std::int32_t> leaving;
     };
     struct Partition {
         std::string name;
@@ -88,9 +92,9 @@ private:
     const ProcessHistory& processes_;
     const PartitionHistory& shadows_;
     std::map<std::string, Partition, std::less<>> partitions_;
-    std::vector<Partition*> by_name_;  // By NameId; null until it is used.
-    std::map<sim::HostId, OutOfRange, std::less<>>
-        out_of_range_;  // The last one, by the host that got it.
+    std::vector<Partition*> by_name_;  // Indexed by NameId. An entry is null until its first use.
+    /// The last such response that each host received.
+    std::map<sim::HostId, OutOfRange, std::less<>> out_of_range_;
 };
 
 }  // namespace assize::checkers

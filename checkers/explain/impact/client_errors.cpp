@@ -26,7 +26,8 @@ struct ErrorCase {
     Circumstance circumstance;
     const RunConfig& setup;
 
-    /// Returns the setting of a placeholder; for "members" one for each value in the group.
+    /// Returns the setting that a placeholder refers to. For the owner "members", returns one
+    /// setting for each distinct value in the group.
     std::vector<KeySetting> settings(std::string_view owner, const std::string& key) const {
         if (owner == "brokers") return {{"brokers", key, value(KeyOwner::kBrokers, "", key)}};
         if (owner == "topic")
@@ -93,15 +94,16 @@ bool shares_instance_id(const ErrorCase& one) {
     return std::ranges::count(one.other_members(), id_of(one.error.client), id_of) > 0;
 }
 
-/// A cause of errors. The first row that applies counts.
+/// A row of the table of error causes. The first matching row is used.
 struct ErrorRow {
     enum Kind : bool { kFault, kRefusal };
 
-    std::string_view call;    // Empty: any.
-    std::string_view errors;  // Separated by spaces.
+    std::string_view call;    // An empty string matches any call.
+    std::string_view errors;  // The names of the errors, separated by spaces.
     Kind kind;
-    /// "{topic segment.bytes}" stands for a key of the producer, the consumer, all members of its
-    /// group, the topic or the brokers, with its value.
+    /// The text of the cause. A placeholder such as "{topic segment.bytes}" is replaced by the key
+    /// and its value. The first word names the owner of the key: the producer, the consumer, all
+    /// members of its group, the topic or the brokers.
     std::string_view cause;
     bool (*applies)(const ErrorCase&) = nullptr;
     ClientErrorKind error_kind = ClientErrorKind::kOther;
@@ -241,15 +243,15 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "delivery.timeout.ms}"},
 });
 
-/// Returns the start of the time of a stopwatch that includes an instant, if there is one.
+/// If the stopwatch was running at the time `at`, returns the time at which it had started.
 std::optional<sim::Instant> running_since(const Outages::Stopwatch& watch, sim::Instant at) {
     if (watch.since && *watch.since <= at) return watch.since;
     const auto span = std::ranges::lower_bound(watch.ended, at, {}, &TimeSpan::to);
     return span != watch.ended.end() && span->from <= at ? std::optional(span->from) : std::nullopt;
 }
 
-/// Returns true if a send timed out after max.block.ms, within a millisecond. `limit` is the value
-/// of that key.
+/// Returns true if a send timed out after max.block.ms, with a tolerance of one millisecond.
+/// `limit` is the value of max.block.ms.
 bool was_blocked(const state::Send& send, const std::string& limit,
                  const OutageEvidence& evidence) {
     if (evidence.run.ledger().word(send.error) != "REQUEST_TIMED_OUT") return false;
@@ -258,7 +260,7 @@ bool was_blocked(const state::Send& send, const std::string& limit,
            std::llabs(took / sim::Duration::milliseconds(1) - std::atoll(limit.c_str())) <= 1;
 }
 
-/// Returns true if the application had asked to abort the transaction of a send before it ended.
+/// Returns true if the application asked to abort the send's transaction before the send ended.
 bool was_aborted(const state::Send& send, const state::Ledger& ledger) {
     if (send.transaction == state::kNoNumber) return false;
     const state::Transaction& transaction = ledger.transactions().all()[send.transaction];
@@ -266,7 +268,8 @@ bool was_aborted(const state::Send& send, const state::Ledger& ledger) {
            transaction.end_began < send.ended;
 }
 
-/// Returns true if a producer was fenced after another one had started with its transactional id.
+/// Returns true if a producer was fenced after another producer had started with the same
+/// transactional id.
 bool was_replaced(const ClientError& error, const OutageEvidence& evidence) {
     if (error.error != "PRODUCER_FENCED" && error.error != "INVALID_PRODUCER_EPOCH") return false;
     const ProducerSetup* own = evidence.run.setup().producer(error.client);
@@ -279,9 +282,9 @@ bool was_replaced(const ClientError& error, const OutageEvidence& evidence) {
     });
 }
 
-/// Fills in the cause, the settings and `is_refusal` of an error, from a table. An error that the
-/// table lacks stays as it is.
-/// Source: the documentation of Kafka's exceptions and keys.
+/// Fills in the cause, the settings and `is_refusal` of an error from kErrorTable. An error that is
+/// not in the table is left unchanged.
+/// Source: the documentation of Kafka's exceptions and configuration keys.
 void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& setup) {
     if (circumstance == Circumstance::kInvented) {
         error.cause = "a fault injected this error";
@@ -337,10 +340,10 @@ void ClientErrors::on_event(const Events& event) {
         if (began->trigger != model::CommitTrigger::kAuto)
             awaited_commits_.emplace(client, began->commit);
     } else if (const auto* commit = event.as<model::OffsetCommitEnded>()) {
-        // A commit has a fact for each of its partitions, and counts once.
+        // A commit emits one event for each partition, but must be counted only once.
         if (awaited_commits_.erase({client, commit->commit}) > 0) add("commit", commit->error);
     } else if (const auto* failed = event.as<model::ProducerFailed>()) {
-        // Without transactions, only sends report the state of a producer.
+        // A producer without transactions reports its failure only through its sends.
         if (!failed->transactional_id.empty()) add("transaction", failed->error);
     } else if (const auto* ended = event.as<model::TransactionEnded>()) {
         if (ended->outcome == model::TransactionOutcome::kUnknown) add("transaction", ended->error);
@@ -357,7 +360,8 @@ void ClientErrors::on_event(const Events& event) {
     }
 }
 
-/// A member learns of its late poll() from a commit, before it begins to join again.
+/// A member learns from a failed commit that its poll() was late, before it starts to rejoin. The
+/// commits that have already failed are therefore marked here.
 void ClientErrors::on_rebalance(const std::string& client,
                                 const model::ConsumerRebalanceBegan& fact) {
     if (fact.reason != model::kPollTimeoutReason) return;
@@ -365,7 +369,8 @@ void ClientErrors::on_rebalance(const std::string& client,
     for (const std::size_t each : failed_commits_[client]) told_[each].has_polled_too_late = true;
 }
 
-/// If the producer had not chosen a partition, all partitions of the topic must be in one state.
+/// If the producer had not chosen a partition yet, a circumstance counts only if it applies to all
+/// partitions of the topic.
 Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
                                                    const state::Send& send,
                                                    const std::set<std::int32_t>& unreachable,
@@ -427,7 +432,8 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
         for (const state::Send& send : ledger.sends().of(producer)) {
             if (send.ok() || send.error == state::kNoNumber) continue;
             const std::string &error = ledger.word(send.error), &topic = ledger.word(send.topic);
-            if (error.empty() || error == "CLIENT_CRASHED") continue;  // Nobody was told.
+            // No error was returned to the application.
+            if (error.empty() || error == "CLIENT_CRASHED") continue;
             Circumstance circumstance =
                 error == "REQUEST_TIMED_OUT"
                     ? circumstance_of_timeout(name, send, unreachable, evidence)

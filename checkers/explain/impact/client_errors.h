@@ -18,23 +18,23 @@
 
 namespace assize::checkers {
 
-/// The state at the time of an error that tells its causes apart.
+/// The state at the time of an error. It distinguishes the possible causes of the error.
 enum class Circumstance : std::uint8_t {
     kNone,
-    kInvented,       // A fault had sent this error to the client.
-    kNeverSent,      // The records got into no request.
-    kBlocked,        // send() itself timed out, after max.block.ms.
-    kNoLeader,       // Their partition had no leader.
-    kUnreachable,    // Its leader advertised an address that clients cannot reach.
-    kBelowMinIsr,    // Its ISR was too small, and the leader had rejected an attempt for that.
-    kStalledIsr,     // Its leader waited for an in-sync replica that did not fetch.
-    kAborted,        // The application had aborted the transaction of the records.
-    kReplaced,       // A newer producer with the same transactional.id had started.
+    kInvented,     // A fault injected this error.
+    kNeverSent,    // The records were never part of a request.
+    kBlocked,      // send() itself timed out, after max.block.ms.
+    kNoLeader,     // The partition had no leader.
+    kUnreachable,  // The leader advertised an address that clients cannot reach.
+    kBelowMinIsr,  // The ISR was too small, and the leader had rejected an attempt for that reason.
+    kStalledIsr,   // The leader waited for an in-sync replica that did not fetch.
+    kAborted,      // The application had aborted the transaction of the records.
+    kReplaced,     // A newer producer with the same transactional.id had started.
     kPolledTooLate,  // The member had exceeded max.poll.interval.ms.
 };
 
-/// Collects the errors that clients return to their applications. Those of automatic commits are
-/// not among them: Kafka's consumer only logs these.
+/// Collects the errors that clients return to their applications. Errors of automatic commits are
+/// not included, because Kafka's consumer only logs them.
 class ClientErrors {
 public:
     using Events = EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
@@ -42,12 +42,13 @@ public:
                            model::ProducerBatchRetried, model::ConsumerRebalanceBegan,
                            model::ConsumerRebalanceEnded, model::AnswerInvented>;
 
-    /// Requires: `trace` outlives this.
+    /// Requires: `trace` outlives this object.
     explicit ClientErrors(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
 
-    /// Returns them with the errors of sends, as RunImpact::client_errors has them.
+    /// Returns the collected errors and the errors of sends, in the format of
+    /// RunImpact::client_errors.
     std::vector<ClientError> summarize(const OutageEvidence& evidence) const;
 
 private:
@@ -58,7 +59,7 @@ private:
     };
 
     void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& fact);
-    /// `unreachable` has the brokers that advertise an address that clients cannot reach.
+    /// `unreachable` contains the brokers that advertise an address that clients cannot reach.
     Circumstance circumstance_of_timeout(const std::string& client, const state::Send& send,
                                          const std::set<std::int32_t>& unreachable,
                                          const OutageEvidence& evidence) const;
@@ -67,12 +68,15 @@ private:
     std::vector<Told> told_;
     /// The commits whose result the application waits for, by process and number.
     std::set<std::pair<std::string, std::int64_t>> awaited_commits_;
-    /// By member: the indexes in `told_` of the commits that failed since it last joined.
+    /// For each member, the indexes in `told_` of the commits that failed since the member last
+    /// joined.
     std::map<std::string, std::vector<std::size_t>> failed_commits_;
-    std::set<std::string> polled_too_late_;  // The members that have not joined again since.
-    /// The times at which a leader had too few replicas for a producer, by producer and topic.
+    /// The members that called poll() too late and have not rejoined yet.
+    std::set<std::string> polled_too_late_;
+    /// The times at which a leader rejected a batch because the ISR was too small, by producer and
+    /// topic.
     std::map<std::pair<std::string, std::string>, std::vector<sim::Instant>> rejections_;
-    /// The first time that a fault invented an error, by the host of the client and the error.
+    /// The first time that a fault injected an error, by client host and error name.
     std::map<std::pair<std::optional<sim::HostId>, std::string>, sim::EventId> invented_;
 };
 

@@ -17,22 +17,23 @@ namespace assize::checkers {
 
 namespace {
 
-/// The dealings of one client with one partition.
+/// The waits and the progress of one client on one partition.
 struct ClientWaits {
     explicit ClientWaits(Waits counted)
         : ignores(counted == Waits::kAll ? sim::Duration::zero() : kNoticedWait) {}
 
-    sim::Duration ignores;  // Stalls up to this length.
+    sim::Duration ignores;  // Stalls up to this length are ignored.
     std::vector<TimeSpan> waits = {};
     std::vector<sim::Instant> progress = {};
 
-    /// Extends the last wait if this one begins within it.
+    /// Adds a wait. If the new wait starts within the previous wait, extends the previous wait.
     void add_wait(TimeSpan wait) {
         if (waits.empty() || wait.from < waits.back().from || wait.from > waits.back().to)
             return waits.push_back(wait);
         waits.back().to = std::max(waits.back().to, wait.to);
     }
-    /// Replaces the last progress if no stall fits between its neighbours.
+    /// Records progress. To save memory, drops the previous entry if the resulting gap is too short
+    /// to count as a stall.
     void add_progress(sim::Instant at) {
         const std::size_t size = progress.size();
         const bool is_between =
@@ -41,7 +42,8 @@ struct ClientWaits {
         progress.push_back(at);
     }
 
-    /// Returns the times above `ignores` in which records waited, and there was no progress.
+    /// Returns the periods longer than `ignores` in which records waited and the client made no
+    /// progress.
     std::vector<TimeSpan> stalls() {
         std::ranges::sort(waits, {}, &TimeSpan::from);
         std::ranges::sort(progress);
@@ -64,22 +66,23 @@ struct ClientWaits {
 
 /// A producer, a consumer without a group, or a group.
 struct WaitingClient {
-    std::string name;     // As in ClientOutage.
-    std::string subject;  // As in Outage.
+    std::string name;     // The client's name, as used in ClientOutage.
+    std::string subject;  // The client's subject, as used in Outage.
     std::vector<std::string> processes = {};
     bool reads_committed = false;
-    sim::Duration busy_for = sim::Duration::zero();  // Its application, with one poll().
+    /// The time that the application needs to process the records of one poll().
+    sim::Duration busy_for = sim::Duration::zero();
     bool is_real = false;
 };
 
-/// Keeps the longest of the stalls that count.
+/// Keeps the longest stall that counts as an outage.
 class LongestStall : OutageEvidence {
 public:
     LongestStall(const OutageEvidence& evidence, const std::vector<OutageTime>& outage_times,
                  Waits counted)
         : OutageEvidence(evidence), outage_times_(outage_times), counted_(counted) {}
 
-    /// `partition` is empty if the client has not chosen one.
+    /// `partition` is empty if the client has not chosen a partition.
     void offer(const WaitingClient& client, std::string_view topic, std::string_view partition,
                ClientWaits& waits) {
         for (const TimeSpan span : waits.stalls()) {
@@ -88,7 +91,8 @@ public:
                                 std::string(partition.empty() ? topic : partition), ""};
             explain(outage, client);
             if (outage.cause.empty() && counted_ == Waits::kNoticed) continue;
-            // A client that only waited for its own application still shows that it was measured.
+            // If the client only waited for its own application, report an outage of length zero.
+            // This shows that the client was measured.
             if (outage.cause.empty() && span.length() <= client.busy_for)
                 outage.span.to = span.from;
             if (!longest || outage.length() > longest->length()) longest = std::move(outage);
@@ -112,7 +116,7 @@ private:
         }
     }
 
-    /// Returns true if the partition was deleted for good before half of the wait was over.
+    /// Returns true if the partition was permanently deleted before the middle of the wait.
     bool is_deleted(const ClientOutage& wait) const {
         const std::string name = wait.partition + (wait.partition == wait.topic ? "-0" : "");
         const Outages::Partition* partition = outages.find(name);
@@ -128,7 +132,8 @@ private:
         return false;
     }
 
-    /// Returns the leader at the start of a wait; several if the client had chosen no partition.
+    /// Returns the partition's leader at the start of the wait. If the client had not chosen a
+    /// partition, returns the leaders of all partitions of the topic.
     std::vector<std::int32_t> leaders_of(const ClientOutage& wait) const {
         std::vector<std::int32_t> leaders;
         for (const std::string& name : wait.partition == wait.topic
@@ -140,7 +145,8 @@ private:
         return leaders;
     }
 
-    /// Returns why the client could not connect or was rejected; empty if neither is known.
+    /// Returns why the client could not connect or was rejected, or an empty string if no reason is
+    /// known.
     std::string why_shut_out(const ClientOutage& wait, const WaitingClient& client) const {
         for (const std::int32_t leader : leaders_of(wait)) {
             const std::string broker = unreachable_broker(leader, run.setup());
@@ -153,8 +159,9 @@ private:
         return "";
     }
 
-    /// Returns a clause if a producer spent most of a wait on one request to a leader that did not
-    /// respond, and that request timed out after `since`. Otherwise returns an empty text.
+    /// Returns an explanation if a producer spent most of the wait on one request to an
+    /// unresponsive leader, and the request timed out after `since`. Otherwise returns an empty
+    /// string.
     std::string request_timeout_of(const ClientOutage& wait, sim::Instant since) const {
         const ProducerSetup* producer = run.setup().producer(wait.client);
         if (!producer) return "";
@@ -178,7 +185,8 @@ private:
         for (const OutageTime& time : outage_times_) {
             const sim::Duration its = overlap(time.outage.longest, wait.span);
             if (its <= shared || !holds_up(time, client, wait)) continue;
-            // Without a fault, the short rebalances of a group are the only other cause.
+            // If no fault came before the wait, an unlisted outage counts only if it is a
+            // rebalance.
             const bool is_rebalance = time.outage.kind == OutageKind::kRebalance ||
                                       time.outage.kind == OutageKind::kDeadMember;
             if (!follows_fault && !time.is_listed() &&
@@ -214,7 +222,8 @@ private:
     const Waits counted_;
 };
 
-/// Returns the time at which a call ended, or else its producer.
+/// Returns the time at which a call ended, or the time at which its producer died if that was
+/// earlier.
 sim::Instant end_of_wait(const OutageEvidence& evidence, const std::string& producer,
                          sim::EventId began, sim::EventId ended) {
     const RunTimes& times = evidence.times;
@@ -226,7 +235,8 @@ void add_send(ClientWaits& waits, const state::Send& send, const state::Send& be
     const RunTimes& times = evidence.times;
     const sim::Instant ended = end_of_wait(evidence, producer, send.invoked, send.ended);
     TimeSpan wait{times.of(send.invoked), ended};
-    // The time between a send that failed and the next one counts, unless that succeeds at once.
+    // The time between a failed send and the next send counts as waiting, unless the next send
+    // succeeds immediately.
     if (before.has_ended && !before.ok() && (!send.ok() || wait.length() > kNoticedWait)) {
         const sim::Instant failed = times.of(before.ended);
         if (wait.from - failed <= kOrdinaryWait) wait.from = std::min(wait.from, failed);
@@ -241,7 +251,8 @@ void add_send(ClientWaits& waits, const state::Send& send, const state::Send& be
                     end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
 }
 
-/// Returns the time from which a reader can be given a record; none if it was not acknowledged.
+/// Returns the time from which the client could receive a record. Returns std::nullopt if the
+/// record was not acknowledged.
 std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& client,
                                    const OutageEvidence& evidence) {
     const state::Ledger& ledger = evidence.run.ledger();
@@ -255,8 +266,8 @@ std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& clie
     return evidence.times.of(transaction.ended);
 }
 
-/// Returns the times in which all that a producer had acknowledged in a partition was lost later,
-/// by partition.
+/// Returns, for each partition, the periods in which every acknowledged record of a producer was
+/// lost later.
 std::map<std::uint32_t, std::vector<TimeSpan>> times_of_lost_records(
     const OutageEvidence& evidence) {
     const state::Ledger& ledger = evidence.run.ledger();
@@ -290,7 +301,7 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
         const sim::Instant joined = times.of(read_spans.front()->assigned);
         if (joined - began <= kOrdinaryWait) began = joined;
     }
-    // A real consumer is known only by its fetches, and ends with the session.
+    // A real consumer is visible only through its fetches, and it stops when the session ends.
     const Healing& healing = evidence.run.healing();
     const sim::Instant ended =
         client.is_real && healing.began ? healing.began_at : evidence.run.now();
@@ -338,11 +349,12 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
     LongestStall stall(evidence, times, counted);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
-        // By incarnation, topic and partition, with the last send.
+        // The waits and the last send, by incarnation, topic and partition.
         std::map<std::tuple<std::uint32_t, std::uint32_t, std::uint32_t>,
                  std::pair<ClientWaits, state::Send>>
             streams;
-        // A send that expired before it was sent has no partition, but its key has one.
+        // A send that expired before it was sent has no partition. Use the partition of other sends
+        // with the same key.
         std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> of_key;
         for (const state::Send& send : ledger.sends().of(producer)) {
             if (send.key == state::kNoNumber || send.partition == state::kNoNumber) continue;
@@ -360,7 +372,8 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                                       .first->second;
             add_send(waits, send, std::exchange(last, send), name, evidence);
         }
-        // Sends without a known partition come last, and count with all others of their topic.
+        // Sends without a known partition are sorted last. They are measured together with all
+        // other sends to the same topic.
         std::map<std::uint32_t, ClientWaits> of_topics;
         for (auto& [key, stream] : streams) {
             const auto [incarnation, topic, partition] = key;
@@ -382,7 +395,8 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                 Waits counted) {
     const RunConfig& setup = evidence.run.setup();
     const state::Ledger& ledger = evidence.run.ledger();
-    // Without the facts of their groups, a partition that moved on looks like one that waits.
+    // The group events of real consumers are not visible. A partition that moved to another member
+    // would therefore look like a partition whose consumer is waiting.
     if (setup.has_real_clients && counted == Waits::kNoticed) return std::nullopt;
     struct WaitingReader {
         WaitingClient client;

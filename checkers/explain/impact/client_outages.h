@@ -8,28 +8,29 @@
 
 namespace assize::checkers {
 
-// Both are measured by the ledger alone, whatever the state of the cluster was; `times` only give
-// the cause. Time is linear in the records, but for sorting.
+// Both kinds of outage are measured from the ledger alone, regardless of the state of the cluster.
+// `times` is used only to name the cause. Apart from sorting, the running time is linear in the
+// number of records.
 
 /// The waits that count as outages.
 enum class Waits : bool {
-    /// For reports: those above kNoticedWait that a state of the cluster or a fault can have
-    /// caused.
+    /// Used for reports. A wait counts if it is longer than kNoticedWait, and a fault or a state of
+    /// the cluster may have caused it.
     kNoticed,
-    /// Limits also count short waits, waits without a known cause, and waits for records that
-    /// were lost later. All real consumers count as one reader. A wait for a slow application is
-    /// still no outage.
+    /// Used for limits. Short waits, waits without a known cause, and waits for records that were
+    /// lost later count too. All real consumers count as one reader. A wait for a slow application
+    /// still does not count.
     kAll,
 };
 
-/// Returns RunImpact::longest_write_outage. A series of failed sends is one wait, and so is the
-/// wait for the end of a transaction.
+/// Computes RunImpact::longest_write_outage. A series of failed sends counts as one wait. The wait
+/// for the end of a transaction also counts.
 std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                                                  const std::vector<OutageTime>& times,
                                                  Waits counted = Waits::kNoticed);
 
-/// Returns RunImpact::longest_read_outage. Records that were lost or skipped do not wait. For a
-/// read_committed reader a record of a transaction waits from the commit on.
+/// Computes RunImpact::longest_read_outage. Lost and skipped records do not count as waiting. For a
+/// read_committed consumer, a transactional record starts to wait when its transaction commits.
 std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                 const std::vector<OutageTime>& times,
                                                 Waits counted = Waits::kNoticed);

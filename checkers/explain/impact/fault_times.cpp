@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 namespace {
 
-/// The names of faults in a sentence, by their actions. "{}" stands for the targets.
+/// The phrase that names a fault in a sentence, for each action. "{}" is replaced by the targets.
 constexpr std::pair<std::string_view, std::string_view> kFaultNouns[] = {
     {"crash", "the crash of {}"},
     {"power_loss", "the power loss of {}"},
@@ -59,7 +59,8 @@ std::string FaultTimes::during(TimeSpan span) const {
     const Fault* most = nullptr;
     for (const auto& [number, fault] : faults_) {
         if (fault.span.from >= span.to) continue;
-        // Among equals the latest is the likeliest: the others did no harm before it.
+        // If faults overlap the span equally, prefer the latest fault, because the earlier faults
+        // had no effect until it started.
         const auto rank = [&](const Fault& each) {
             return std::pair(overlap(each.span, span), each.span.from);
         };

@@ -14,25 +14,27 @@
 
 namespace assize::checkers {
 
-/// Returns the time that two spans share; a negative one if they are apart.
+/// Returns the length of the overlap of two spans. The result is negative if the spans are apart.
 inline sim::Duration overlap(TimeSpan a, TimeSpan b) {
     return std::min(a.to, b.to) - std::max(a.from, b.from);
 }
 
-/// The time in which faults of the plan were in effect: from the first that began until the last
-/// one was over. A fault that happens at once, such as a jump of a clock, is over when it began.
+/// Tracks the period in which the faults of the plan were active, from the start of the first fault
+/// to the end of the last fault. An instantaneous fault, such as a clock jump, ends at the time
+/// when it starts.
 class FaultTimes {
 public:
     using Events = EventOf<model::FaultBegan, model::FaultEnded>;
 
     void on_event(const Events& event);
 
-    /// Returns kBefore for all times of a run without faults.
+    /// Returns the period that contains `at`. In a run without faults, this is always kBefore.
     FaultPeriod period_of(sim::Instant at) const;
-    /// Returns true if no fault had begun before the event.
+    /// Returns true if no fault had started before the event.
     bool is_before_faults(sim::EventId event) const { return !first_ || event < *first_; }
-    /// Returns " during the crash of broker-1", for the fault that shares the most time with a
-    /// span. It says "after" if the nearest fault had ended, and is empty if no fault had started.
+    /// Returns a text such as " during the crash of broker-1" for the fault that overlaps the span
+    /// most. The text says "after" if the nearest fault had already ended. Returns an empty string
+    /// if no fault had started.
     std::string during(TimeSpan span) const;
 
 private:
@@ -41,11 +43,11 @@ private:
         std::string name;  // "the crash of broker-1"
     };
 
-    std::map<std::int64_t, Fault> faults_;  // By their numbers in the plan.
+    std::map<std::int64_t, Fault> faults_;  // By the fault's number in the plan.
     std::optional<sim::EventId> first_;
     sim::Instant first_at_ = sim::Instant::never();
-    sim::Instant last_at_ = sim::Instant::origin();  // The last time that a fault began or ended.
-    std::set<std::int64_t> open_;                    // Faults that have to be healed.
+    sim::Instant last_at_ = sim::Instant::origin();  // The last time that a fault started or ended.
+    std::set<std::int64_t> open_;                    // The faults that have not been healed yet.
 };
 
 }  // namespace assize::checkers

@@ -23,7 +23,7 @@ namespace {
 using state::Ledger;
 using state::Send;
 
-/// Requires: `run_impact` has the failed sends.
+/// Requires: `run_impact.failed` is already filled in.
 void count_sends(RunImpact& run_impact, const RunState& run) {
     const Ledger& ledger = run.ledger();
     std::int64_t failed = 0;
@@ -33,7 +33,8 @@ void count_sends(RunImpact& run_impact, const RunState& run) {
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             const Send& send = sends[number];
             if (!send.invoked_at_all()) {
-                failed -= send.has_ended && !send.ok() ? 1 : 0;  // The trace has only its end.
+                // The trace contains only the end of this send.
+                failed -= send.has_ended && !send.ok() ? 1 : 0;
                 continue;
             }
             run_impact.sent += 1;
@@ -70,7 +71,8 @@ void ImpactCollector::on_event(const Events& event) {
     latencies_.on_event(event);
     flow_.on_event(event);
     times_.on_event(event);
-    // The others would compare the names of the most frequent facts in vain.
+    // These events are the most frequent, and the collectors below do not need them. Returning
+    // early saves their name comparisons.
     if (event.as<model::SendInvoked>() || event.as<model::SendEnded>() ||
         event.as<model::RecordDelivered>() || event.as<model::RecordProcessed>())
         return;
@@ -114,7 +116,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     return run_impact;
 }
 
-/// Elections before the first fault come from brokers that the controller takes for dead.
+/// An election before the first fault means that the controller wrongly considered a broker dead.
 std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) const {
     const std::int64_t elections = outages_.elections_without_fault();
     if (elections == 0) return std::nullopt;

@@ -29,7 +29,7 @@ public:
     using Events = EventOf<model::QuotaCharged>;
 
     void on_event(const Events& event);
-    /// Returns the clients, the one that waited longest first.
+    /// Returns the throttled clients, starting with the client that waited longest.
     std::vector<ThrottledClient> summarize() const;
 
 private:
@@ -40,14 +40,14 @@ private:
     std::map<std::tuple<std::string, std::string, std::string>, Client> clients_;
 };
 
-/// Counts what the users of a run saw: records by the ledger, times by the facts.
-/// Memory and time are linear in the sends.
+/// Measures the impact of a run on its users. Record counts come from the ledger, and times come
+/// from the events. Memory use and running time are linear in the number of sends.
 class ImpactCollector {
 public:
     using Events = EventOfAll<FaultTimes::Events, Latencies::Events, Flow::Events, Outages::Events,
                               RunTimes::Events, Throttling::Events, ClientErrors::Events>;
 
-    /// Requires: all outlive this, and the run has seen each event before.
+    /// Requires: The arguments outlive this object, and `run` receives each event first.
     ImpactCollector(const RunState& run, const GroupDelivery& groups)
         : ledger_(run.ledger()),
           groups_(groups),
@@ -56,19 +56,20 @@ public:
           times_(run),
           outages_(run, faults_) {}
 
-    /// It must see the run from its first fact on.
+    /// Must be called for every event, starting with the first event of the run.
     void on_event(const Events& event);
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 
-    /// Returns the impact of the run, with its totals. Requires: the verdict has all properties,
-    /// groups, pipelines and errors, and no fact comes afterwards.
+    /// Returns the impact of the run, including the totals.
+    /// Requires: The verdict already has all properties, groups, pipelines and errors. No more
+    /// events arrive after this call.
     RunImpact add_up(const Verdict& verdict, const RunState& run) const;
-    /// Compares the run so far with RunConfig::limits. While the ledger is provisional, a send that
-    /// has not ended has not failed, and an outage that goes on counts up to the present.
+    /// Compares the run so far with RunConfig::limits. While the ledger is not final, an unfinished
+    /// send does not count as failed, and an ongoing outage counts up to the current time.
     std::vector<LimitVerdict> check_limits(const RunState& run) const;
 
-    /// Returns the min.insync.replicas of a partition's leader at the time of an event of a send;
-    /// 0 if the partition never had a leader.
+    /// Returns the min.insync.replicas that the partition's leader used at the time of `event`,
+    /// which must be an event of a send. Returns 0 if the partition never had a leader.
     std::int32_t min_isr_at(std::string_view partition, sim::EventId event) const {
         const Outages::Partition* found = outages_.find(partition);
         return found ? found->state_at(times_.of(event)).min_isr : 0;

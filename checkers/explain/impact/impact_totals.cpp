@@ -30,22 +30,23 @@ std::int64_t exposure_of(const Verdict& verdict, Property property, std::string_
     return found ? exposure_of(*found, name) : 0;
 }
 
-/// Returns the number of violations of a property; 0 if it is not violated.
+/// Returns the number of violations of a guarantee, or 0 if the guarantee is not violated.
 std::int64_t violations_of(const Verdict& verdict, Property property) {
     const PropertyVerdict* found = verdict.find(property);
     return found && found->has_violation() ? found->cases : 0;
 }
 
-/// Returns the number of records that consumers without a group passed.
+/// Returns the number of records that were skipped by consumers without a group.
 std::int64_t skipped_by_consumers(const Verdict& verdict) {
     return std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
                     violations_of(verdict, Property::kNoSkip));
 }
 
-/// A liveness property, and the things that it is about.
+/// A liveness guarantee, and the kind of item that it checks, such as sends or partitions.
 struct Progress {
     Property property;
-    std::string_view exposure;  // The number of all of them.
+    /// The name of the counter that holds the total number of these items.
+    std::string_view exposure;
     std::string_view what;
 };
 constexpr auto kProgress = std::to_array<Progress>({
@@ -80,8 +81,8 @@ private:
         impacts_.push_back(std::move(impact));
     }
 
-    /// Returns the first of the properties that is violated and describes records, not those of a
-    /// group or pipeline.
+    /// Returns the name of the first violated guarantee in `properties` whose verdict is not about
+    /// a group or pipeline.
     std::string explained_by(std::initializer_list<Property> properties) const {
         for (const Property property : properties) {
             const PropertyVerdict* found = verdict_.find(property);
@@ -156,7 +157,7 @@ private:
         add_order(by_producer ? Property::kOrderProducer : Property::kOrderKey, run_impact_.sent,
                   "records sent");
         add_order(Property::kOrderPartition, delivered, "records delivered");
-        // That readers disagree on an offset follows from the loss of the record there.
+        // If a record was lost, readers that disagree about its offset are only a consequence.
         if (run_impact_.lost == 0)
             add_order(Property::kOffsetStable, delivered, "records delivered");
     }
@@ -181,13 +182,15 @@ private:
                       pipeline.causes);
         add_incidents(Impact::kRepeated, pipeline.repeated, all, what, name, Property::kExactlyOnce,
                       pipeline.causes);
-        if (pipeline.lost + pipeline.repeated > 0) return;  // Wrong results follow from them.
+        // Wrong results are only a consequence of lost or repeated records, so do not report both.
+        if (pipeline.lost + pipeline.repeated > 0) return;
         add_incidents(Impact::kWrong, pipeline.wrong_folds, all,
                       fmt::format("results of pipeline {}", pipeline.group), name,
                       Property::kExactlyOnce, {});
     }
 
-    /// Names the property if its verdict describes the group or pipeline, else the first cause.
+    /// Adds an impact for a group or pipeline. The impact names the guarantee if the guarantee's
+    /// verdict describes this group or pipeline. Otherwise the impact names the first cause.
     void add_incidents(Impact impact, std::int64_t records, std::int64_t of,
                        const std::string& what, std::string_view name, Property property,
                        const std::vector<GroupCause>& causes) {
@@ -203,7 +206,7 @@ private:
         add(std::move(found));
     }
 
-    /// Also counts what did not recover although nothing promised that it would.
+    /// Also counts the items that did not recover in a run where Kafka does not guarantee recovery.
     void find_stuck(const Progress& progress) {
         const PropertyVerdict* found = verdict_.find(progress.property);
         if (!found) return;
@@ -230,7 +233,7 @@ using state::kNoNumber;
 using state::OffsetFate;
 using state::OffsetRow;
 
-/// Returns DeletedUnread::limit.
+/// Returns the text for DeletedUnread::limit.
 std::string_view limit_of(state::Logs::DeletedBy by) {
     switch (by) {
         case state::Logs::DeletedBy::kRetentionMs: return "retention.ms";
@@ -241,7 +244,7 @@ std::string_view limit_of(state::Logs::DeletedBy by) {
     return "?";
 }
 
-/// Whether a consumer could have read the record, and none did.
+/// Returns true if the record was readable, but was deleted before any consumer read it.
 bool is_unread(const state::Ledger& ledger, const OffsetRow& row) {
     if (row.fate != OffsetFate::kDeleted || row.seen != kNoEvent || row.written == kNoNumber) {
         return false;
@@ -255,7 +258,7 @@ bool is_unread(const state::Ledger& ledger, const OffsetRow& row) {
 using state::Ledger;
 using state::Send;
 
-/// Counts the sends outside of transactions that failed with an error before the first fault.
+/// Counts the non-transactional sends that failed with `error` before the first fault.
 std::int64_t refused_sends(const Ledger& ledger, const FaultTimes& faults,
                            const ClientError& error) {
     const auto& sends = ledger.sends().of(ledger.sends().find_producer(error.client));
@@ -274,12 +277,13 @@ std::string told_in_words(const ClientError& error) {
 }  // namespace
 
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
-    // It also knows of records that were deleted before they were due.
+    // The verdict also counts the records that were deleted too early.
     run_impact.lost = std::max(run_impact.lost, violations_of(verdict, Property::kAckedSurvives));
     run_impact.skipped = skipped_by_consumers(verdict);
     for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
     for (const PipelineSummary& pipeline : verdict.pipelines) run_impact.skipped += pipeline.lost;
-    // Each record of a key that was reordered was reordered in its partition, too.
+    // Take the maximum, because a record that is reordered within its key is also reordered within
+    // its partition.
     run_impact.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
                                     violations_of(verdict, Property::kOrderKey)) +
                            violations_of(verdict, Property::kOrderPartition);
@@ -318,7 +322,8 @@ std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger) {
 }
 
 std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& parts) {
-    std::map<std::string, std::pair<std::int64_t, std::int64_t>> groups;  // Expired, and all.
+    // For each group, the number of expired records and the total number of records.
+    std::map<std::string, std::pair<std::int64_t, std::int64_t>> groups;
     for (const GroupDelivery::Part& part : parts) {
         auto& [expired, all] = groups[part.group];
         expired += part.skips.expired;
@@ -340,7 +345,8 @@ std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& pa
 
 std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& faults,
                                        const RunConfig& setup, const RunImpact& run_impact) {
-    std::map<std::string_view, ImpactTotal> by_error;  // Consumers have the empty one.
+    // The errors of consumers are stored under the empty key.
+    std::map<std::string_view, ImpactTotal> by_error;
     std::set<std::string_view> consumers;
     const auto add = [&](std::string_view key, ImpactTotal total) {
         const auto [known, is_new] = by_error.try_emplace(key, total);
@@ -351,7 +357,7 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
         setup.consumers, [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
     for (const ClientError& error : run_impact.client_errors) {
         if (error.call == "send") {
-            // An error has an entry for each cause, and the earliest one comes first.
+            // An error has one entry for each cause, and the earliest entry comes first.
             if (!error.is_refusal &&
                 !counted.emplace(error.client, error.error, error.topic).second)
                 continue;
@@ -391,7 +397,7 @@ std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunSt
             impacts.push_back(
                 {Impact::kStale, found->cases, exposure_of(*found, what), what, found->name, ""});
     }
-    // RunImpact::refusals has the reasons.
+    // The reasons for these rejections are in RunImpact::refusals.
     if (const std::int64_t refused = run.access_refusals().count(); refused > 0) {
         const std::int64_t all = exposure_of(verdict, Property::kAuthenticated, "connections") +
                                  exposure_of(verdict, Property::kAuthorized, "decisions");
@@ -418,7 +424,8 @@ std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
     std::map<std::string, std::map<Property, std::int64_t>> violations;
     for (const Findings& each : findings) {
         each.for_each_violation([&](const Violation& violation) {
-            // Its other violations are the losses, and the skips of groups.
+            // The other violations of at-least-once are losses and skips by groups, which are
+            // counted separately.
             if (each.property == Property::kAtLeastOnce && violation.anomaly != Anomaly::kPollSkip)
                 return;
             if (violation.scope.partition.empty()) return;

@@ -15,41 +15,45 @@
 
 namespace assize::checkers {
 
-/// Fills in the records of a RunImpact that the properties, groups and pipelines of a verdict know:
-/// lost, reordered and skipped ones.
+/// Fills in the numbers of lost, reordered and skipped records from the properties, groups and
+/// pipelines of the verdict.
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict);
 
-/// Returns the impacts that follow from a RunImpact and from the violated properties, promised or
-/// not: lost, torn, skipped, repeated and reordered records, and all that is stuck. An impact names
-/// the property whose verdict describes it, or has a sentence of its own.
+/// Returns the impacts that follow from a RunImpact and from the violated guarantees, even if the
+/// configuration does not give these guarantees. The impacts are lost, torn, skipped, repeated and
+/// reordered records, and everything that is stuck. Each impact either names the guarantee whose
+/// verdict describes it, or has its own description.
 std::vector<ImpactTotal> impacts_of(const RunImpact& run_impact, const Verdict& verdict);
 
 /// Sorts impacts by their kind, then by the number of records.
 void sort_worst_first(std::vector<ImpactTotal>& impacts);
 
-/// Returns the committed records that were deleted before anybody had read them, by limit. Records
-/// that compaction removed do not count: a later one has their key.
+/// Returns the committed records that were deleted before any consumer read them, grouped by the
+/// limit that caused the deletion. Records that compaction removed do not count, because a later
+/// record has the same key.
 std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger);
 
-/// Returns the records that retention deleted before a consumer group came to them, by group.
+/// Returns the records that retention deleted before a consumer group read them, by group.
 std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& parts);
 
-/// Returns the sends that failed although nothing was wrong with the cluster, by error: because of
-/// the configuration, or before the first fault. Records of transactions count only for the former:
-/// they also fail when their transaction is aborted. Then the consumers that a setting keeps
-/// from reading. Requires: `run_impact` has the sends and the errors of clients.
+/// Returns the sends that failed on a healthy cluster, grouped by error. Such a send failed either
+/// because of the configuration or before the first fault. A transactional send counts only if it
+/// failed because of the configuration, since it also fails when its transaction is aborted. The
+/// list ends with the consumers that cannot read because of a setting.
+/// Requires: `run_impact` already has the sends and the client errors.
 std::vector<ImpactTotal> find_refusals(const state::Ledger& ledger, const FaultTimes& faults,
                                        const RunConfig& setup, const RunImpact& run_impact);
 
-/// Returns the transactional producers that Kafka gave no producer id, if there are any.
+/// Returns the transactional producers that did not get a producer id. Returns std::nullopt if all
+/// producers got an id.
 std::optional<ImpactTotal> find_refused_producers(const RunState& run);
 
-/// Returns the logins and requests that were refused, and those that were accepted after the
-/// revocation of their right.
+/// Returns the logins and requests that were rejected, and the logins and requests that were
+/// accepted after their permission had been revoked.
 std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunState& run);
 
-/// Returns RunImpact::topics, by the rules of the totals (count_by_verdict).
-/// Requires: `findings` are those of all properties.
+/// Computes RunImpact::topics with the same rules that count_by_verdict() uses for the totals.
+/// Requires: `findings` contains the findings of all guarantees.
 std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
                                        const std::vector<GroupDelivery::Part>& parts,
                                        const std::vector<Findings>& findings);

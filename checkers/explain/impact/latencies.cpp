@@ -29,7 +29,7 @@ sim::Duration middle_of_bucket(std::size_t bucket) {
 
 constexpr std::size_t kSampledSendsMost = 65'536;
 
-/// Makes a string of the name only if it is new.
+/// Returns the map entry for `name`. Allocates a string only if the name is new.
 template <class Map>
 typename Map::mapped_type& flow_entry(Map& map, std::string_view name) {
     const auto found = map.find(name);
@@ -86,7 +86,7 @@ LatencySummary DurationCounts::summarize(FaultPeriod period) const {
     return summary;
 }
 
-/// The sends that seemed to come after all faults were between two of them.
+/// The sends that were counted as "after the faults" turn out to be between two faults.
 void PeriodLatencies::on_fault() {
     of(FaultPeriod::kDuring).add(std::exchange(of(FaultPeriod::kAfter), {}));
 }
@@ -209,7 +209,7 @@ void Flow::on_read(Reader* reader, const Fact& fact, sim::Instant at) {
 }
 
 std::int64_t Flow::largest_lag() {
-    // A reader is also behind in the partitions of which it has got nothing.
+    // A reader also lags in the partitions from which it has received no records.
     for (const ConsumerSetup& consumer : setup_.consumers) {
         if (setup_.has_real_clients || !consumer.from_earliest || consumer.name == kCommittedReader)
             continue;

@@ -19,8 +19,9 @@
 
 namespace assize::checkers {
 
-/// A multiset of durations in bounded memory. It is exact up to 4 096 of them. Above that it keeps
-/// the 8 highest bits of each, and the exact maximum.
+/// A multiset of durations that uses bounded memory. The first 4,096 durations are stored exactly.
+/// With more durations, it keeps only the 8 most significant bits of each duration, and the exact
+/// maximum.
 class DurationCounts {
 public:
     /// Requires: the duration is not negative.
@@ -28,7 +29,8 @@ public:
     void add(const DurationCounts& other);
 
     bool empty() const { return count_ == 0; }
-    /// Returns the percentiles by nearest rank. Requires: not empty.
+    /// Returns the percentiles, computed with the nearest-rank method.
+    /// Requires: The multiset is not empty.
     LatencySummary summarize(FaultPeriod period) const;
 
 private:
@@ -38,19 +40,20 @@ private:
 
     std::int64_t count_ = 0;
     sim::Duration worst_ = sim::Duration::zero();
-    std::vector<sim::Duration> exact_;  // Empty if there are buckets.
+    std::vector<sim::Duration> exact_;  // Empty once `buckets_` is in use.
     std::vector<std::int64_t> buckets_;
 };
 
-/// Latencies by the period of the faults in which their sends began.
+/// Latencies, grouped by whether the send started before, during or after the faults.
 class PeriodLatencies {
 public:
-    /// Requires: `faults` outlives this, and sees each event first.
+    /// Requires: `faults` outlives this object and receives each event first.
     explicit PeriodLatencies(const FaultTimes& faults) : faults_(faults) {}
 
-    /// Must be called when a fault begins or ends.
+    /// Must be called when a fault starts or ends.
     void on_fault();
-    /// Adds the latency of `sends` records. Requires: `ended` is the present time.
+    /// Adds the latency of `sends` records.
+    /// Requires: `ended` is the current time.
     void add(sim::Instant sent, sim::Instant ended, std::int64_t sends);
     std::vector<LatencySummary> summarize() const;
     /// Returns the latencies of all periods together.
@@ -63,25 +66,27 @@ private:
     std::array<DurationCounts, 3> periods_;
 };
 
-/// Measures the time from each send to its acknowledgement. Memory is linear in the open sends.
+/// Measures the time from each send to its acknowledgement. Memory use is linear in the number of
+/// unfinished sends.
 class Latencies {
 public:
     using Events =
         EventOf<model::SendInvoked, model::SendEnded, model::FaultBegan, model::FaultEnded>;
 
-    /// Requires: as for PeriodLatencies.
+    /// Requires: `faults` outlives this object and receives each event first.
     explicit Latencies(const FaultTimes& faults) : acknowledged_(faults) {}
 
     void on_event(const Events& event);
     const PeriodLatencies& acknowledged() const { return acknowledged_; }
 
 private:
-    /// The times of the sends of a process from its oldest open one on; never() if not open.
+    /// The start times of the sends of one process, from its oldest unfinished send onwards. The
+    /// time is never() for a send that is not in progress.
     struct OpenSends {
         std::int64_t first = 0;
         std::deque<sim::Instant> times;
 
-        /// Returns the first of the times of `count` sends.
+        /// Returns an iterator to the times of `count` sends, starting with the number `send`.
         std::deque<sim::Instant>::iterator of(std::int64_t send, std::int64_t count);
     };
 
@@ -89,16 +94,16 @@ private:
     PeriodLatencies acknowledged_;
 };
 
-/// Follows records from producers to readers, for Throughput and the latency from end to end.
-/// Real consumers count as one reader, since their groups are not known.
-/// Memory does not grow with the records.
+/// Follows records from producers to readers, to measure Throughput and the end-to-end latency. All
+/// real consumers count as one reader, because their groups are not known. Memory use does not grow
+/// with the number of records.
 class Flow {
 public:
     using Events = EventOf<model::SendInvoked, model::SendEnded, model::RecordDelivered,
                            model::RecordProcessed, model::RecordTransformed, model::PhaseBegan,
                            model::FaultBegan, model::FaultEnded>;
 
-    /// Requires: all outlive this, and `faults` sees each event first.
+    /// Requires: The arguments outlive this object, and `faults` receives each event first.
     Flow(const sim::Trace& trace, const RunConfig& setup, const FaultTimes& faults)
         : trace_(trace), setup_(setup), end_to_end_(faults) {}
 
@@ -111,25 +116,28 @@ private:
     template <class T>
     using ByName = std::map<std::string, T, std::less<>>;
 
-    /// The times of those sends of a producer whose numbers are multiples of `step`.
+    /// A sample of a producer's send times. It contains the sends whose number is a multiple of
+    /// `step`.
     struct Sample {
-        std::uint64_t step = 1;           // A power of two.
-        std::vector<sim::Instant> times;  // never() for a number that was not used.
+        std::uint64_t step = 1;  // A power of two.
+        /// The time is never() for a send number that was not used.
+        std::vector<sim::Instant> times;
 
-        /// Notes the sends [first, last].
+        /// Records the time of the sends with numbers in [first, last].
         void add(std::uint64_t first, std::uint64_t last, sim::Instant at);
     };
-    /// A number of records, and the time of the last.
+    /// A number of records, and the time of the last record.
     struct Progress {
         std::int64_t records = 0;
         sim::Instant last = sim::Instant::origin();
     };
     struct Reader {
         Progress progress;
-        ByName<std::int64_t> next;  // The first new offset, by partition.
+        /// The first offset that the reader has not read yet, by partition.
+        ByName<std::int64_t> next;
     };
     struct Client {
-        Reader* reader;  // Null for those of the final check.
+        Reader* reader;  // Null for the consumers of the final check.
         bool is_member;
     };
 
@@ -144,7 +152,7 @@ private:
     const RunConfig& setup_;
     sim::Instant first_send_ = sim::Instant::never();
     Progress acknowledged_;
-    ByName<std::int64_t> ends_;  // After the last acknowledged record, by partition.
+    ByName<std::int64_t> ends_;  // The offset after the last acknowledged record, by partition.
     ByName<Sample> samples_;     // By producer.
     ByName<Reader> readers_;
     std::map<sim::ProcessId, Client> clients_;

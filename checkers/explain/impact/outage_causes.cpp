@@ -23,7 +23,7 @@ struct OutageCause {
     std::string setting = {};
 };
 
-/// The keys of a topic, which for the internal ones are keys of brokers.
+/// The names of a topic's replication settings. For an internal topic, these are broker settings.
 struct ReplicationKeys {
     std::string_view topic;
     const char* replicas;
@@ -36,7 +36,7 @@ constexpr ReplicationKeys kKeysOfTransactions{"__transaction_state",
                                               "transaction.state.log.replication.factor",
                                               "transaction.state.log.min.isr"};
 
-/// Returns a cause that ends with the timeout that was waited for.
+/// Returns a cause whose text ends with the key and the value of the timeout that had to expire.
 OutageCause until_timeout(std::string_view text, std::string_view key, sim::Duration value) {
     return {fmt::format("{} {}={}", text, key, value / sim::Duration::milliseconds(1)),
             std::string(key)};
@@ -85,7 +85,8 @@ private:
                           listed_above});
     }
 
-    /// Returns true if times that were found cover half of a span or more.
+    /// Returns true if the outages found so far for this kind and subject cover at least half of
+    /// `span`.
     bool is_mostly(OutageKind kind, std::string_view subject, TimeSpan span) const {
         sim::Duration shared = sim::Duration::zero();
         for (const OutageTime& each : found_) {
@@ -95,7 +96,7 @@ private:
         return shared * 2 >= span.length();
     }
 
-    /// Returns why those of the brokers that were absent at the begin of a span were so.
+    /// Returns a text that says why brokers in `brokers` were not running at the start of `span`.
     std::string absent_at_begin(const Outages::Brokers& brokers, TimeSpan span) const {
         std::vector<std::string_view> texts;
         for (const std::int32_t broker : brokers) {
@@ -114,15 +115,17 @@ private:
             setup_.has_zookeeper() ? "zookeeper.session.timeout.ms" : "broker.session.timeout.ms",
             setup_.cluster.session_timeout);
     }
-    /// Returns true if the end of a broker's session, and what follows it, can take that long.
+    /// Returns true if `span` is short enough to be explained by a broker's session timeout and the
+    /// recovery that follows.
     bool is_within_session(TimeSpan span) const {
         return span.length() <= setup_.cluster.session_timeout * 5 / 4 + kNoticedWait * 2;
     }
 
     // --- Controllers.
 
-    /// Returns true if the controller was lost in a span, and the quorum was back for most of a
-    /// session before its end. ZooKeeper renews all sessions when it gets a leader.
+    /// Returns true if the controller was lost during `span`, and the quorum was available for most
+    /// of one session timeout before the span ended. The quorum matters because ZooKeeper renews
+    /// all sessions when it elects a leader.
     bool waited_for_controller_session(TimeSpan span) const {
         const TimeSpan last{span.to - setup_.cluster.session_timeout * 3 / 4, span.to};
         const std::vector<std::string> voters = run.voters();
@@ -152,7 +155,7 @@ private:
                                  ", and afterwards the old controller's session expired only after")
                                  .text;
             }
-            // With more than two down, no usual number of voters has a majority left.
+            // If more than two voters are down, no usual quorum size would keep a majority.
             if (down <= 2) {
                 cause.setting = has_zookeeper ? "zookeeper.connect" : "controller.quorum.voters";
             }
@@ -166,9 +169,10 @@ private:
             has_quorum ? kOrdinaryWait : kNoticedWait);
     }
 
-    // --- Partitions, also those of coordinators.
+    // --- Partitions, including the partitions of coordinators.
 
-    /// Calls found(kind, span, what the partition did, cause) for each time in which it failed.
+    /// Calls found(kind, span, description, cause) for each period in which the partition was
+    /// unavailable.
     template <class Found>
     void find_in(const Outages::Partition& partition, const ReplicationKeys& keys, Found found) {
         for (const TimeSpan span : partition.without_leader.times(run.now())) {
@@ -219,7 +223,7 @@ private:
         }
         if (!is_mostly(Kind::kNoController, "", span)) return {text};
         text += ", and no controller could elect another leader";
-        // A new controller, or a new leader of ZooKeeper, renews the sessions of all brokers.
+        // A new controller or a new ZooKeeper leader renews the sessions of all brokers.
         const bool waited_for_session =
             std::ranges::any_of(outages.without_controller(), [&](TimeSpan each) {
                 const TimeSpan rest{each.to, span.to};
@@ -266,7 +270,7 @@ private:
                              "replica.lag.time.max.ms", lag);
     }
 
-    /// `first_client` tells from when on the coordinator is needed.
+    /// The coordinator is needed from the time at which `first_client` starts.
     void find_coordinator(OutageKind kind, const std::string& subject,
                           const std::string& first_client, const std::string& name) {
         const bool is_of_group = kind == Kind::kNoGroupCoordinator;
@@ -297,7 +301,7 @@ private:
 
     // --- Groups.
 
-    /// Finds the times between two owners of a partition in a group.
+    /// Finds the periods in which a partition had no owner while it moved between group members.
     void find_handovers() {
         std::map<std::pair<std::uint32_t, std::uint32_t>, const state::ReadSpan*> owners;
         for (const state::ReadSpan& next : ledger_.read_spans().all()) {
@@ -320,7 +324,7 @@ private:
         const std::string& partition = ledger_.partition_name(last.partition);
         const std::string& owner = ledger_.read_spans().reader_name(last.reader);
         TimeSpan span{std::min(times.of(last.over), until), until};
-        // An owner that is paused gives nothing back, or only after its pause.
+        // A paused owner releases its partitions only after the pause, or not at all.
         const sim::Duration moment = sim::Duration::milliseconds(100);
         const auto* absence = times.absence_of(owner, {span.from - moment, span.from + moment});
         if (absence) span.from = std::min(span.from, absence->span.from);
@@ -345,7 +349,7 @@ private:
             why_member_is_awaited(group, owner, span, nullptr), partition, kOrdinaryWait);
     }
 
-    /// A group also waits for the old incarnation of a member that has already started again.
+    /// A group waits for a member's old process even if the member has already restarted.
     std::string why_member_was_silent(const MembershipSetup& member, TimeSpan span) const {
         for (const ConsumerSetup& each : setup_.consumers) {
             if (!each.membership || each.membership->group != member.group) continue;
@@ -377,7 +381,8 @@ private:
                      ? ". A static member (group.instance.id) does not leave its group, so the "
                        "group waited for its"
                      : ", and the group waited for that member's"));
-            // A static member takes its old place at once, but only in a classic group.
+            // A static member would get its partitions back immediately, but only in a classic
+            // group.
             const bool is_back = absence && !times.was_mostly_absent(owner, span);
             if (is_back && known.is_classic && !known.is_static)
                 cause.setting = "group.instance.id";
@@ -418,7 +423,8 @@ private:
         }
     }
 
-    /// Returns when the application asked to end the transaction of a batch; else the present time.
+    /// Returns the time at which the application asked to end the batch's transaction. Returns the
+    /// current time if the application has not asked.
     sim::Instant end_requested_at(const state::WrittenBatch& batch) const {
         const auto& all = ledger_.transactions().all();
         const auto own = std::find_if(
@@ -487,7 +493,8 @@ std::vector<Outage> longest_outages(const std::vector<OutageTime>& times) {
     std::vector<Outage> longest;
     std::map<std::pair<OutageKind, std::string_view>, std::vector<TimeSpan>> counted;
     for (const Outage& each : all) {
-        // Several partitions of a group wait at once, and with them the members that still run.
+        // Count overlapping waits only once. Several partitions of a group can wait at the same
+        // time, and the members that are still running wait too.
         const auto shares_time = [&](TimeSpan other) {
             return overlap(other, each.longest) * 2 > each.length();
         };

@@ -11,13 +11,13 @@
 
 namespace assize::checkers {
 
-/// Shorter waits of clients are no outages.
+/// A client's wait that is shorter than this duration does not count as an outage.
 inline constexpr sim::Duration kNoticedWait = sim::Duration::seconds(1);
-/// The longest time of a step of ordinary operation: a first join, a rebalance, a transaction, the
-/// election of another controller.
+/// The longest time that a normal operation may take, such as a first join, a rebalance, a
+/// transaction or a controller election.
 inline constexpr sim::Duration kOrdinaryWait = sim::Duration::seconds(10);
 
-/// All that is known of the times of a run that has ended.
+/// All timing information about a run that has ended.
 struct OutageEvidence {
     const RunState& run;
     const RunTimes& times;
@@ -25,20 +25,23 @@ struct OutageEvidence {
     const Outages& outages;
 };
 
-/// One time of an Outage, which is its `longest`.
+/// A single period of an outage. The period is stored in `outage.longest`.
 struct OutageTime {
     Outage outage;
-    std::string partition = {};  // Whose clients it holds up; empty: any.
+    /// The partition whose clients have to wait. Empty if the outage can affect any partition.
+    std::string partition = {};
     sim::Duration listed_above = kNoticedWait;
 
     bool is_listed() const { return outage.length() > listed_above; }
 };
 
-/// Returns each time in which a part of the cluster made clients wait, with its cause. A time that
-/// follows from another one, as a rebalance from a missing coordinator, is left out.
+/// Returns each period in which a part of the cluster made clients wait, with its cause. A period
+/// is left out if it is the consequence of another period, for example a rebalance that was caused
+/// by a missing coordinator.
 std::vector<OutageTime> find_outage_times(const OutageEvidence& evidence);
 
-/// Returns the longest time of each kind and subject, as RunImpact::cluster_outages has them.
+/// Returns the longest period for each kind and subject, in the format of
+/// RunImpact::cluster_outages.
 std::vector<Outage> longest_outages(const std::vector<OutageTime>& times);
 
 }  // namespace assize::checkers

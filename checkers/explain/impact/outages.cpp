@@ -14,7 +14,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The first subject of a decision can be its record in the metadata log.
+/// The first subject of a controller's decision can be its record in the metadata log, so this
+/// function uses the last subject.
 std::optional<sim::NameId> led_partition_of(const sim::Event& event) {
     const bool is_decision = event.as<model::PartitionChanged>() && !event.about.subjects.empty();
     return is_decision ? event.about.subjects.back().name : partition_of(event);
@@ -114,7 +115,7 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::
     if (!partition) {
         const auto name = led_partition_of(event);
         if (!name) return;
-        // Another topic of that name, or the first one.
+        // The topic is new, or was recreated with the same name.
         partition = &partitions_[*name];
         partition->name = run_.trace().name(*name);
         partition->topic_id = fact.topic_id;
@@ -144,7 +145,8 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::
     update(*partition);
 }
 
-/// The leader of the latest epoch decides which sends it refuses.
+/// Only the leader of the latest epoch counts, because that leader decides which sends are
+/// rejected.
 void Outages::on_isr(const Events& event) {
     const auto* isr = event.as<model::IsrCommitted>();
     const auto* min_isr = event.as<model::MinIsrChanged>();
@@ -207,7 +209,7 @@ void Outages::on_group(const Events& event) {
     if (const auto* changed = event.as<model::GroupStateChanged>()) {
         Group& group = groups_[std::string(changed->group)];
         group.is_classic = changed->protocol == "classic";
-        // A group that was deleted begins again with generation 0.
+        // A group that was deleted starts again with generation 0.
         if (changed->from.empty() && changed->generation == 0) group.generation = 0;
         if (changed->members == 0 || changed->generation <= group.generation) return;
         group.generation = changed->generation;
@@ -232,7 +234,7 @@ void Outages::on_process(const Events& event) {
 void Outages::on_deleted(const model::TopicDeleted& fact) {
     for (auto& [name_id, partition] : partitions_) {
         if (topic_of(partition.name) != fact.topic || partition.topic_id != fact.topic_id) continue;
-        partition.topic_id.clear();  // No later fact is about this partition.
+        partition.topic_id.clear();  // Later events must not match this partition.
         partition.leaders.clear();
         update(partition);
     }

@@ -19,17 +19,20 @@
 
 namespace assize::checkers {
 
-/// The longest time without a leader that is no outage: a clean change of leaders takes as long.
+/// A partition may have no leader for this long without an outage, because a clean leader change
+/// can take this long.
 inline constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
 
-/// Measures how long the cluster had no active controller, and how long partitions had no leader,
-/// too few replicas in sync, or records that their ISR did not take. Counts elections.
+/// Measures how long the cluster had no active controller. For each partition, measures how long it
+/// had no leader, too few in-sync replicas, or records that the ISR did not replicate. Also counts
+/// elections.
 ///
-/// A partition has a leader while a process that runs leads it, in its own view: from a crash on
-/// it has none, although the controller may take seconds to notice. The same goes for controllers,
-/// which also need a majority of the voters, or a leader of the ZooKeeper ensemble. Nothing counts
-/// before the first leader or controller, nor after the deletion of a topic. If nodes are not
-/// seen, the view of the controller takes the place of that of a leader.
+/// A partition has a leader while a running process considers itself the leader. After the leader
+/// crashes, the partition therefore has no leader, although the controller may take seconds to
+/// notice. The same rule applies to controllers, which also need a majority of the voters or a
+/// leader of the ZooKeeper ensemble. Time before the first leader or controller does not count, and
+/// neither does time after a topic is deleted. If the events of the nodes are not visible, the
+/// controller's view is used instead of the leader's view.
 class Outages {
 public:
     using Events =
@@ -42,17 +45,17 @@ public:
                 model::GroupMemberRemoved>;
     using Brokers = std::vector<std::int32_t>;
 
-    /// The times in which something was so.
+    /// Records the periods in which a condition was true.
     struct Stopwatch {
-        sim::Duration ignores = sim::Duration::zero();  // Times up to this length.
+        sim::Duration ignores = sim::Duration::zero();  // Periods up to this length are ignored.
         std::optional<sim::Instant> since = std::nullopt;
         std::vector<TimeSpan> ended = {};
 
         void set(bool is_on, sim::Instant now);
-        /// Returns them in order. One that lasts counts up to `now`.
+        /// Returns the periods in chronological order. An ongoing period counts up to `now`.
         std::vector<TimeSpan> times(sim::Instant now) const;
     };
-    /// A partition in the view of the leader of its latest epoch.
+    /// The state of a partition, as seen by the leader of the latest epoch.
     struct State {
         sim::Instant since;
         std::int32_t leader;
@@ -62,58 +65,63 @@ public:
     };
     struct Partition {
         std::string name = {};
-        std::string topic_id = {};              // Empty once it is deleted.
-        std::set<sim::ProcessId> leaders = {};  // Also processes that are paused.
+        std::string topic_id = {};  // Empty once the topic is deleted.
+        /// The processes that consider themselves the leader, including paused processes.
+        std::set<sim::ProcessId> leaders = {};
         std::optional<sim::ProcessId> last_leader = std::nullopt;
         std::int32_t leader_epoch = -1;
-        std::vector<State> states = {};  // In order; never empty.
-        std::int64_t uncommitted_end =
-            -1;  // The leader's log end, while it is above its high watermark.
+        std::vector<State> states = {};  // In chronological order. Never empty.
+        /// The leader's log end offset while that offset is above the high watermark. Otherwise -1.
+        std::int64_t uncommitted_end = -1;
         Stopwatch without_leader = {};
         Stopwatch below_min_isr = {};
-        /// With a leader and enough replicas in sync, and yet the high watermark stood still.
-        /// After a change of leaders a follower may back off for a second.
+        /// The periods in which the high watermark did not advance although the partition had a
+        /// leader and enough in-sync replicas. Short periods are ignored, because a follower may
+        /// back off for a second after a leader change.
         Stopwatch uncommitted = {.ignores = sim::Duration::milliseconds(1500)};
         std::int64_t elections = 0;
         std::int64_t unclean_elections = 0;
 
         const State& state_at(sim::Instant at) const;
     };
-    /// A consumer group, as its coordinators tell.
+    /// A consumer group, as reported by its coordinators.
     struct Group {
         bool is_classic = true;
         bool is_static = false;
-        std::int32_t generation = 0;                 // The highest one with members.
-        std::int64_t generations = 0;                // Those with members.
-        std::vector<sim::Instant> expirations = {};  // Of the sessions of members.
+        std::int32_t generation = 0;   // The highest generation that had members.
+        std::int64_t generations = 0;  // The number of generations that had members.
+        /// The times at which the session of a member expired.
+        std::vector<sim::Instant> expirations = {};
     };
 
-    /// Requires: all outlive this, and have seen each event before.
+    /// Requires: The arguments outlive this object and receive each event first.
     Outages(const RunState& run, const FaultTimes& faults) : run_(run), faults_(faults) {}
 
     void on_event(const Events& event);
 
-    /// Returns the partitions of users that were without a leader for longer than kHandover, or
-    /// below min.insync.replicas, or that had elections. The longest outage comes first.
+    /// Returns the user partitions that had no leader for longer than kHandover, were below
+    /// min.insync.replicas, or had elections. The longest outage comes first.
     std::vector<PartitionOutage> summarize() const;
-    /// Returns the number of elections in all partitions of users.
+    /// Returns the total number of elections in user partitions.
     std::int64_t elections() const;
-    /// Returns the same before the first fault, if a controller took a broker for dead by then.
+    /// Returns the number of elections before the first fault. Returns 0 unless a controller
+    /// considered a broker dead during that time.
     std::int64_t elections_without_fault() const { return is_unstable_ ? calm_elections_ : 0; }
 
-    /// Returns all that had a leader, also the internal ones.
+    /// Returns all partitions that ever had a leader, including internal partitions.
     const std::map<sim::NameId, Partition>& partitions() const { return partitions_; }
     /// Returns null if the partition never had a leader.
     const Partition* find(std::string_view name) const;
     Group group(const std::string& id) const {
         return groups_.contains(id) ? groups_.at(id) : Group();
     }
-    /// Returns RunImpact::rebalances.
+    /// Computes RunImpact::rebalances.
     std::map<std::string, std::int64_t> rebalances() const;
     std::vector<TimeSpan> without_controller() const {
         return without_controller_.times(run_.now());
     }
-    /// Returns the process that became the controller last. Requires: one had by then.
+    /// Returns the last process that became the active controller up to the time `at`.
+    /// Requires: A controller had become active by that time.
     const std::string& controller_at(sim::Instant at) const {
         CHECKER_ASSERT(activations_.upper_bound(at) != activations_.begin(),
                        "a controller was active");
@@ -139,10 +147,12 @@ private:
     std::map<sim::NameId, Partition> partitions_;
     std::set<sim::ProcessId> controllers_;
     std::set<sim::ProcessId> ensemble_leaders_;
-    std::map<sim::Instant, std::string> activations_;  // Of controllers.
+    /// The processes that became the active controller, by time.
+    std::map<sim::Instant, std::string> activations_;
     Stopwatch without_controller_;
     std::map<std::string, Group> groups_;
-    std::set<std::pair<std::string, std::int32_t>> unclean_;  // Topic ids with index, and epochs.
+    /// The unclean elections. Each pair has the topic id with the partition index, and the epoch.
+    std::set<std::pair<std::string, std::int32_t>> unclean_;
     std::int64_t calm_elections_ = 0;
     bool is_unstable_ = false;
 };

@@ -17,9 +17,10 @@
 
 namespace assize::checkers {
 
-/// The times of the events that the ledger has by their ids, and the times in which processes did
-/// not run or were rejected. Memory: about half a byte an event, and some bytes for each time that
-/// has Events.
+/// Records the times of the events that the ledger refers to by id. Also records the periods in
+/// which a process was not running or was rejected.
+/// Memory: about half a byte for each event, and a few bytes for each distinct time at which one of
+/// the `Events` occurs.
 class RunTimes {
 public:
     using Events = EventOfAll<
@@ -31,42 +32,48 @@ public:
                 model::BrokerRegistrationFailed>>;
 
     struct Absence {
-        TimeSpan span;     // Up to never() if it lasts.
+        TimeSpan span;     // Ends at never() if the absence has not ended.
         std::string text;  // "broker-1 was down (crashed)"
-        bool is_in_order;  // After a normal exit.
+        bool is_in_order;  // True if the process exited normally.
     };
 
-    /// Requires: the run outlives this, and has seen each event before.
+    /// Requires: `run` outlives this object and receives each event first.
     explicit RunTimes(const RunState& run) : run_(run) {}
 
     void on_event(const Events& event);
 
-    /// Returns the time of one of the Events, and the present time for state::kNoEvent.
+    /// Returns the time of an event whose type is in `Events`. Returns the current time for
+    /// state::kNoEvent.
     sim::Instant of(sim::EventId event) const;
-    /// Returns the first start of a process; the present time if it never ran.
+    /// Returns the time at which a process first started, or the current time if it never ran.
     sim::Instant start_of(std::string_view process) const;
-    /// Returns the first end of a process from a time on; the present time if there is none.
+    /// Returns the first time at or after `from` at which a process ended. Returns the current time
+    /// if the process has not ended since then.
     sim::Instant death_of(std::string_view process, sim::Instant from) const;
-    /// Returns the absence of a process that shares most time with a span. Null if it always ran.
+    /// Returns the absence of the process that overlaps `span` most. Returns null if the process
+    /// ran during the whole span.
     const Absence* absence_of(std::string_view process, TimeSpan span) const;
     /// Returns true if one absence covers half of the span or more.
     bool was_mostly_absent(std::string_view process, TimeSpan span) const;
 
-    /// Returns the series of rejected logins or requests of a client that covers most of a span, if
-    /// that is half or more. Its text has the first reason. Denials for other topics do not count.
+    /// Returns the client's series of rejected logins or requests that overlaps `span` most.
+    /// Returns null if no series covers at least half of the span. The text of the result gives the
+    /// first reason. Rejections for other topics do not count.
     const Absence* rejection_of(std::string_view client, std::string_view topic,
                                 TimeSpan span) const;
-    /// Returns the last time within a span at which a request of a client to a node timed out.
+    /// Returns the last time within `span` at which a request from `client` to `node` timed out.
     std::optional<sim::Instant> last_timeout(std::string_view client, const std::string& node,
                                              TimeSpan span) const;
-    /// Returns true if a broker could not register within a span, because of its old session.
+    /// Returns true if the broker's old session prevented the broker from registering during
+    /// `span`.
     bool waited_for_old_session(std::string_view broker, TimeSpan span) const;
 
 private:
     struct Process {
         std::vector<Absence> absences = {};
         std::vector<Absence> rejections = {};
-        std::vector<std::pair<sim::Instant, sim::HostId>> timeouts = {};  // With the peer's host.
+        /// The time of each request timeout, with the host that did not respond.
+        std::vector<std::pair<sim::Instant, sim::HostId>> timeouts = {};
         std::vector<sim::Instant> duplicate_registrations = {};
     };
 
@@ -74,7 +81,8 @@ private:
     std::string why_rejected(const std::string& client, const Events& event) const;
 
     const RunState& run_;
-    /// By event id: the time of the last of the Events up to it; never() before the first.
+    /// For each event id, the time of the latest event up to that id whose type is in `Events`. The
+    /// time is never() before the first such event.
     state::PackedVector<sim::Instant> times_ = state::PackedVector<sim::Instant>(8);
     std::map<std::string, Process, std::less<>> processes_;
 };

@@ -24,10 +24,11 @@ using state::Transaction;
 
 namespace {
 
-/// Whether a request took effect. None: the run does not show it.
+/// Says whether a request took effect. Empty if the run does not show the answer.
 using Applied = std::optional<bool>;
 
-constexpr std::size_t kCommitsInBetweenMost = 50;  // Of other members.
+/// The maximum number of commits from other members that a search looks past.
+constexpr std::size_t kCommitsInBetweenMost = 50;
 
 Applied was_written(const Ledger& ledger, SendRef ref) {
     bool is_known = false, is_there = false;
@@ -50,13 +51,15 @@ Applied was_written(const Ledger& ledger, SendRef ref) {
 Applied was_done(const Transaction& transaction, const TransactionTally& tally) {
     const bool is_commit = transaction.asked == Transaction::End::kCommit;
     if (tally.is_committed()) return is_commit;
-    // A refused abort may be one that a coordinator, or a new producer, had made before.
+    // If an abort was rejected, a coordinator or a new producer may have aborted the transaction
+    // earlier.
     const bool is_refused = transaction.outcome == model::TransactionOutcome::kRefused;
     if (tally.is_aborted() && (is_commit || !is_refused)) return !is_commit;
     return std::nullopt;
 }
 
-/// Returns another request for the same offset that explains a write better. Null if there is none.
+/// Returns another commit request for the same offset that is more likely to have caused the write.
+/// Returns null if no such request exists.
 const CommitRequest* other_writer(const std::vector<CommitRequest>& requests, std::size_t index,
                                   sim::EventId written) {
     const CommitRequest& own = requests[index];
@@ -73,7 +76,8 @@ const CommitRequest* other_writer(const std::vector<CommitRequest>& requests, st
     return nullptr;
 }
 
-/// A write does not name its request, and consumers commit the same offset again and again.
+/// The result can be unknown, because a write does not identify its request and consumers commit
+/// the same offset repeatedly.
 Applied was_committed(const state::Commits::OfPartition& commits, std::size_t index) {
     const CommitRequest& request = commits.requests[index];
     const std::vector<CommittedOffset>& written = commits.written;

@@ -7,9 +7,10 @@
 
 namespace assize::checkers {
 
-/// Returns for each outcome and error that clients received whether the requests took effect:
-/// sends by the logs, ends of transactions by the markers of their records, commits of offsets by
-/// what coordinators wrote. Sorted by request, outcome and error.
+/// For each outcome and error that clients received, reports whether the requests took effect. A
+/// send is checked against the logs. The end of a transaction is checked against the markers for
+/// its records. An offset commit is checked against the coordinator's writes. The result is sorted
+/// by request, outcome and error.
 std::vector<ErrorSummary> errors_of(const state::Ledger& ledger);
 
 }  // namespace assize::checkers

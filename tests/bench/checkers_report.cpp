@@ -17,7 +17,7 @@
 #include "checkers/jepsen/check.h"
 #include "checkers/jepsen/history/read.h"
 #include "tests/bench/reports.h"
-#include "tests/checkers/history/legal_history.h"
+#include "tests/checkers/jepsen/history/legal_history.h"
 #include "tests/checkers/state/legal_pipeline.h"
 #include "tests/checkers/state/legal_run.h"
 

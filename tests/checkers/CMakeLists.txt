@@ -138,9 +138,9 @@ assize_test(
   checkers_caveats_test
   LABEL checkers
   SOURCES
-  attribution/losses_test.cpp
-  attribution/occurrence_test.cpp
-  attribution/trackers_test.cpp
+  caveats/matching/losses_test.cpp
+  caveats/matching/occurrence_test.cpp
+  caveats/matching/trackers_test.cpp
   caveats/corrupt_record_test.cpp
   caveats/damaged_messages_test.cpp
   caveats/invented_answer_test.cpp
@@ -160,5 +160,5 @@ assize_test(
   assize::checkers
   GTest::gmock)
 
-add_subdirectory(history)
+add_subdirectory(jepsen/history)
 add_subdirectory(jepsen)

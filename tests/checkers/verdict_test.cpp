@@ -37,11 +37,11 @@ std::pair<Lead::Kind, std::string> lead(std::vector<PropertyVerdict> properties,
 
 using Found = std::pair<Lead::Kind, std::string>;
 
-TEST(Lead, IsNothingWhenNobodyWasHarmed) {
+TEST(Lead, is_nothing_when_nobody_was_harmed) {
     EXPECT_EQ(lead({judged("a", Status::kHeld)}, {}), Found(Lead::Kind::kNothing, ""));
 }
 
-TEST(Lead, IsTheBrokenPromiseThatDidTheWorstHarm) {
+TEST(Lead, is_the_broken_promise_that_did_the_worst_harm) {
     const std::vector<PropertyVerdict> broken{judged("control", Status::kViolated),
                                               judged("loss", Status::kViolated),
                                               judged("order", Status::kViolated)};
@@ -50,7 +50,7 @@ TEST(Lead, IsTheBrokenPromiseThatDidTheWorstHarm) {
     EXPECT_EQ(lead(broken, {}), Found(Lead::Kind::kBroken, "control"));
 }
 
-TEST(Lead, IsALossThatNothingPromisedToPrevent) {
+TEST(Lead, is_a_loss_that_nothing_promised_to_prevent) {
     const auto loss = judged("loss", Status::kViolated, Promise::kNone);
     EXPECT_EQ(lead({loss, judged("a", Status::kHeld)}, {impact(Impact::kLost, "loss")}),
               Found(Lead::Kind::kRecords, "loss"));
@@ -58,7 +58,7 @@ TEST(Lead, IsALossThatNothingPromisedToPrevent) {
               Found(Lead::Kind::kBroken, "a"));
 }
 
-TEST(Lead, IsWhatTheScenarioExpectsUnlessRecordsWereLost) {
+TEST(Lead, is_what_the_scenario_expects_unless_records_were_lost) {
     const std::vector<PropertyVerdict> broken{judged("once", Status::kViolated, Promise::kNone),
                                               judged("order", Status::kViolated, Promise::kNone)};
     const std::vector<Expectation> expected{{"order", Status::kViolated}};
@@ -71,7 +71,7 @@ TEST(Lead, IsWhatTheScenarioExpectsUnlessRecordsWereLost) {
               Found(Lead::Kind::kRecords, ""));
 }
 
-TEST(Lead, IsAnExpectationThatIsNotMet) {
+TEST(Lead, is_an_expectation_that_is_not_met) {
     EXPECT_EQ(
         lead({judged("a", Status::kHeld)}, {impact(Impact::kRefused)}, {{"a", Status::kViolated}}),
         Found(Lead::Kind::kNotAsExpected, "a"));
@@ -79,7 +79,7 @@ TEST(Lead, IsAnExpectationThatIsNotMet) {
               Found(Lead::Kind::kNotAsExpected, ""));
 }
 
-TEST(Lead, IsAnOpenQuestionBeforeWhatIsStuckOrRefused) {
+TEST(Lead, is_an_open_question_before_what_is_stuck_or_refused) {
     const auto open = judged("a", Status::kUndecided);
     EXPECT_EQ(lead({open}, {impact(Impact::kStuck, "a"), impact(Impact::kRefused)}),
               Found(Lead::Kind::kUndecided, "a"));
@@ -87,7 +87,7 @@ TEST(Lead, IsAnOpenQuestionBeforeWhatIsStuckOrRefused) {
     EXPECT_EQ(lead({}, {impact(Impact::kRefused)}), Found(Lead::Kind::kImpact, ""));
 }
 
-TEST(Strictness, AcceptsRefusalsAndElectionsAlone) {
+TEST(Strictness, accepts_refusals_and_elections_alone) {
     EXPECT_FALSE(has_impact_beyond_refusals({}));
     EXPECT_FALSE(has_impact_beyond_refusals(
         {.impacts = {impact(Impact::kRefused), impact(Impact::kUnstable)}}));

@@ -45,14 +45,14 @@ class OutsideTests(unittest.TestCase):
 
     def test_a_plain_assertion_prints_a_minimal_plan_with_the_given_cluster(self):
         (self.folder / "ours.toml").write_text("[cluster]\nbrokers = 5\n")
-        output = self.output_of("*.NeverHasTwoFaults", 1)
+        output = self.output_of("*.never_has_two_faults", 1)
         self.assertIn("assize run plan.toml", output)
         self.assertEqual(output.count("[[fault]]"), 2)
         self.assertIn("broker-5", output)
 
     def test_what_holds_passes_and_writes_nothing(self):
         (self.folder / "ours.toml").write_text(SCENARIO)
-        self.output_of("*.KeepsItsPromises", 0, cases=3)
+        self.output_of("*.keeps_its_promises", 0, cases=3)
         self.output_of("*.SurvivesOurScenario", 0)
         self.assertFalse((self.folder / "out").exists())
 
@@ -67,16 +67,16 @@ class OutsideTests(unittest.TestCase):
         (self.folder / "ours.toml").write_text(text)
         self.output_of("*.AllowsOne", 0)
         self.assertIn("did you mean stale-min-isr", self.output_of("*.UnknownCaveat", 1))
-        self.output_of("*.HasNoStaleMinIsr", 0, cases=3)
+        self.output_of("*.has_no_stale_min_isr", 0, cases=3)
 
     def test_bad_input_fails_with_its_reason(self):
         self.assertIn("ours.toml", self.output_of("*.SurvivesOurScenario", 1))
         (self.folder / "ours.toml").write_text("[cluster]\nbrokrs = 3\n")
         self.assertIn("did you mean brokers", self.output_of("*.SurvivesOurScenario", 1))
-        self.assertIn("did you mean durability.", self.output_of("*.UnknownGuarantee", 1))
+        self.assertIn("did you mean durability.", self.output_of("*.unknown_guarantee", 1))
 
     def test_a_failed_expect_ends_the_property(self):
-        output = self.output_of("*.ExpectInAProperty", 1)
+        output = self.output_of("*.expect_in_a_property", 1)
         self.assertIn("Falsifiable after 1 tests", output)
         self.assertIn("use RC_ASSERT", output)
 

@@ -28,7 +28,8 @@ assize_test(
   ../determinism/small_world.cpp
   worlds_test.cpp
   DEPENDS
-  assize::sim)
+  assize::sim
+  SLOW "KillStorm.killed_processes_*")
 
 assize_test(
   sim_disk_test

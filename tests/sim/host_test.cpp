@@ -22,7 +22,7 @@ FiberBody sleeper() {
     return [](Fiber& fiber) { fiber.sleep(1'000_s); };
 }
 
-TEST(Host, PowerLossKillsItsProcessesAndNobodyElses) {
+TEST(Host, power_loss_kills_its_processes_and_nobody_elses) {
     Simulation simulation(SimulationOptions{.seed = 1});
     Host& dark = simulation.add_host({.name = "dark"});
     Host& lit = simulation.add_host({.name = "lit"});
@@ -42,7 +42,7 @@ TEST(Host, PowerLossKillsItsProcessesAndNobodyElses) {
     EXPECT_FALSE(b.alive());
 }
 
-TEST(Host, AMonotonicClockBeginsAnewWithABootAndTheWallClockDoesNot) {
+TEST(Host, a_monotonic_clock_begins_anew_with_a_boot_and_the_wall_clock_does_not) {
     Simulation simulation(SimulationOptions{.seed = 1});
     Host& host = simulation.add_host({.name = "h"});
     simulation.run_for(10_s);
@@ -54,7 +54,7 @@ TEST(Host, AMonotonicClockBeginsAnewWithABootAndTheWallClockDoesNot) {
     EXPECT_EQ(host.clock().wall(simulation.now()), kWallEpoch + 16_s);
 }
 
-TEST(Host, ASlowMonotonicClockSleepsLonger) {
+TEST(Host, a_slow_monotonic_clock_sleeps_longer) {
     Simulation simulation(SimulationOptions{.seed = 1});
     const ClockOptions slow{.monotonic_drift = Drift::parts_per_billion(-1'000'000)};
     Host& host = simulation.add_host({.name = "h", .clock = slow});
@@ -63,7 +63,7 @@ TEST(Host, ASlowMonotonicClockSleepsLonger) {
     EXPECT_EQ(simulation.now(), Instant::origin() + 1'000_s);
 }
 
-TEST(Host, EachHostEventIsRecordedOnce) {
+TEST(Host, each_host_event_is_recorded_once) {
     Simulation simulation(SimulationOptions{.seed = 1});
     Names facts;
     simulation.trace().subscribe(facts);
@@ -90,7 +90,7 @@ TEST(Host, EachHostEventIsRecordedOnce) {
                                "process_started", "host_wiped", "process_died"}));
 }
 
-TEST(HostDeathTest, AProcessCannotStartWithoutPower) {
+TEST(HostDeathTest, a_process_cannot_start_without_power) {
     const auto misuse = [] {
         Simulation simulation(SimulationOptions{.seed = 1});
         Host& host = simulation.add_host({.name = "h"});

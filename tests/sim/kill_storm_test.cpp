@@ -126,14 +126,14 @@ private:
     std::vector<Process*> processes_;
 };
 
-TEST(KillStorm, KilledProcessesLeakNothingAndDoNotAct) {
+TEST(KillStorm, killed_processes_leak_nothing_and_do_not_act) {
     KillStorm storm(1);
     storm.blow(200'000);
     storm.end_all();
     EXPECT_EQ(storm.frames_alive(), 0);
 }
 
-TEST(KillStorm, EndingTheSimulationInTheMiddleUnwindsEverything) {
+TEST(KillStorm, ending_the_simulation_in_the_middle_unwinds_everything) {
     for (std::uint64_t seed = 1; seed <= 30; ++seed) {
         auto storm = std::make_unique<KillStorm>(seed);
         storm->blow(200);
@@ -141,7 +141,7 @@ TEST(KillStorm, EndingTheSimulationInTheMiddleUnwindsEverything) {
     }
 }
 
-TEST(KillStorm, TheSameSeedGivesTheSameRun) {
+TEST(KillStorm, the_same_seed_gives_the_same_run) {
     std::vector<std::uint64_t> hashes;
     for (int i = 0; i < 2; ++i) {
         KillStorm storm(7);

@@ -6,14 +6,14 @@
 namespace assize::sim {
 namespace {
 
-TEST(LatencyDistribution, AFixedLawDrawsNothing) {
+TEST(LatencyDistribution, a_fixed_law_draws_nothing) {
     Random random(1);
     Random untouched(1);
     EXPECT_EQ(LatencyDistribution::fixed(3_ms).draw(random), 3_ms);
     EXPECT_EQ(random.next(), untouched.next());
 }
 
-RC_GTEST_PROP(LatencyDistribution, DrawsStayBetweenLeastAndMost, (std::uint64_t seed)) {
+RC_GTEST_PROP(LatencyDistribution, draws_stay_between_least_and_most, (std::uint64_t seed)) {
     Random random(seed);
     for (int i = 0; i < 100; ++i) {
         const Duration uniform = LatencyDistribution::uniform(1_ms, 2_ms).draw(random);
@@ -22,7 +22,7 @@ RC_GTEST_PROP(LatencyDistribution, DrawsStayBetweenLeastAndMost, (std::uint64_t 
     }
 }
 
-TEST(LatencyDistribution, QuantilesComeTrue) {
+TEST(LatencyDistribution, quantiles_come_true) {
     const auto law = LatencyDistribution::quantiles({{500, 1_ms}, {990, 10_ms}, {1000, 1_s}});
     Random random(1);
     int below_median = 0;
@@ -37,7 +37,7 @@ TEST(LatencyDistribution, QuantilesComeTrue) {
     EXPECT_NEAR(in_tail, 1'000, 150);
 }
 
-TEST(LatencyLawDeathTest, QuantilesMustRiseToTheEnd) {
+TEST(LatencyLawDeathTest, quantiles_must_rise_to_the_end) {
     EXPECT_DEATH(LatencyDistribution::quantiles({{500, 1_ms}}), "invariant violated");
     EXPECT_DEATH(LatencyDistribution::quantiles({{500, 2_ms}, {1000, 1_ms}}), "invariant violated");
     EXPECT_DEATH(LatencyDistribution::uniform(2_ms, 1_ms), "invariant violated");

@@ -9,7 +9,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(Legend, EveryKindHasANameOfItsOwnAndSaysWhatItMeans) {
+TEST(Legend, every_kind_has_a_name_of_its_own_and_says_what_it_means) {
     std::set<std::string_view> names;
     for (const LegendEntry& entry : legend()) {
         EXPECT_TRUE(names.insert(entry.name).second) << entry.name << " is there twice";
@@ -23,7 +23,7 @@ TEST(Legend, EveryKindHasANameOfItsOwnAndSaysWhatItMeans) {
     }
 }
 
-TEST(Legend, NamesAreInSnakeCase) {
+TEST(Legend, names_are_in_snake_case) {
     const auto is_snake = [](std::string_view name) {
         return std::ranges::all_of(name, [](char c) {
             return c == '_' || (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9');

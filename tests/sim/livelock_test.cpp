@@ -21,12 +21,12 @@ void expect_livelock_of(void (*wait)(Fiber&)) {
                     ::testing::HasSubstr("process spinner (incarnation 1) at 3.000000 ms")));
 }
 
-TEST(Livelock, IsReportedWithItsProcessAndTime) {
+TEST(Livelock, is_reported_with_its_process_and_time) {
     expect_livelock_of([](Fiber& fiber) { fiber.sleep(Duration::zero()); });
     expect_livelock_of([](Fiber& fiber) { fiber.yield(); });
 }
 
-TEST(Livelock, IsNotReportedWhileTimeAdvances) {
+TEST(Livelock, is_not_reported_while_time_advances) {
     Simulation simulation(SimulationOptions{.seed = 1});
     simulation.stop_at_livelock();
     simulation.add_host({.name = "host"}).start("busy", [](Fiber& fiber) {
@@ -35,7 +35,7 @@ TEST(Livelock, IsNotReportedWhileTimeAdvances) {
     EXPECT_NO_THROW(simulation.run_until_idle());
 }
 
-TEST(Livelock, IsNotCausedByTheLongestSleep) {
+TEST(Livelock, is_not_caused_by_the_longest_sleep) {
     Simulation simulation(SimulationOptions{.seed = 1});
     simulation.add_host({.name = "host"}).start("sleeper", [](Fiber& fiber) {
         fiber.sleep(1_ms);

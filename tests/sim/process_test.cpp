@@ -24,7 +24,7 @@ protected:
     };
 };
 
-TEST_F(ProcessTest, AnIncarnationEndsWhenItsFirstFiberIsDone) {
+TEST_F(ProcessTest, an_incarnation_ends_when_its_first_fiber_is_done) {
     Process& process = host_.start("p", [](Fiber& fiber) { fiber.sleep(5_ms); });
     simulation_.run_for(4_ms);
     EXPECT_TRUE(process.alive());
@@ -32,7 +32,7 @@ TEST_F(ProcessTest, AnIncarnationEndsWhenItsFirstFiberIsDone) {
     EXPECT_FALSE(process.alive());
 }
 
-TEST_F(ProcessTest, ACrashUnwindsEveryFiberYoungestFirst) {
+TEST_F(ProcessTest, a_crash_unwinds_every_fiber_youngest_first) {
     Process& process = host_.start("p", [this](Fiber& fiber) {
         const Noting first{*this, fiber.incarnation(), "first"};
         for (const char* name : {"second", "third"}) {
@@ -50,7 +50,7 @@ TEST_F(ProcessTest, ACrashUnwindsEveryFiberYoungestFirst) {
     EXPECT_EQ(notes_, (Notes{"third dead", "second dead", "first dead"}));
 }
 
-TEST_F(ProcessTest, AProcessThatCrashesItselfUnwindsAtItsNextWait) {
+TEST_F(ProcessTest, a_process_that_crashes_itself_unwinds_at_its_next_wait) {
     host_.start("p", [this](Fiber& fiber) {
         const Noting first{*this, fiber.incarnation(), "first"};
         fiber.spawn([this](Fiber& inner) {
@@ -67,7 +67,7 @@ TEST_F(ProcessTest, AProcessThatCrashesItselfUnwindsAtItsNextWait) {
     EXPECT_EQ(notes_, (Notes{"goes on", "second dead", "first dead"}));
 }
 
-TEST_F(ProcessTest, WaitingWhileUnwindingReturnsAtOnce) {
+TEST_F(ProcessTest, waiting_while_unwinding_returns_at_once) {
     struct Waits {
         Fiber& fiber;
         std::vector<std::string>& notes;
@@ -85,7 +85,7 @@ TEST_F(ProcessTest, WaitingWhileUnwindingReturnsAtOnce) {
     EXPECT_EQ(notes_, Notes{"killed"});
 }
 
-TEST_F(ProcessTest, ANewIncarnationBeginsWithTheSameBodyAndAnotherNumber) {
+TEST_F(ProcessTest, a_new_incarnation_begins_with_the_same_body_and_another_number) {
     std::vector<std::uint32_t> lives;
     Process& process = host_.start("p", [&](Fiber& fiber) {
         lives.push_back(fiber.incarnation().id().value());
@@ -101,7 +101,7 @@ TEST_F(ProcessTest, ANewIncarnationBeginsWithTheSameBodyAndAnotherNumber) {
 
 // The destructors of the old incarnation run after the new one has started: they must not act in
 // it.
-TEST_F(ProcessTest, WhatAnOldIncarnationStatesInItsDestructorsIsNotRecorded) {
+TEST_F(ProcessTest, what_an_old_incarnation_states_in_its_destructors_is_not_recorded) {
     struct StatesAtEnd {
         Incarnation incarnation;
         ~StatesAtEnd() {
@@ -123,7 +123,7 @@ TEST_F(ProcessTest, WhatAnOldIncarnationStatesInItsDestructorsIsNotRecorded) {
 }
 
 // Neither in its own incarnation, which has ended, nor in the next, which has started.
-TEST_F(ProcessTest, AFiberThatUnwindsSpawnsNothing) {
+TEST_F(ProcessTest, a_fiber_that_unwinds_spawns_nothing) {
     struct SpawnsAtEnd {
         Fiber& fiber;
         Notes& notes;
@@ -143,7 +143,7 @@ TEST_F(ProcessTest, AFiberThatUnwindsSpawnsNothing) {
     EXPECT_EQ(notes_, Notes{"nothing spawned"});
 }
 
-TEST_F(ProcessTest, APausedProcessResumesToFindItsDeadlinesPassed) {
+TEST_F(ProcessTest, a_paused_process_resumes_to_find_its_deadlines_passed) {
     std::vector<Duration> woken;
     Process& process = host_.start("p", [&](Fiber& fiber) {
         for (;;) {
@@ -161,7 +161,7 @@ TEST_F(ProcessTest, APausedProcessResumesToFindItsDeadlinesPassed) {
     EXPECT_EQ(woken, (std::vector<Duration>{10_ms, 115_ms, 125_ms}));
 }
 
-TEST_F(ProcessTest, APausedProcessCanBeKilled) {
+TEST_F(ProcessTest, a_paused_process_can_be_killed) {
     Process& process = host_.start("p", [this](Fiber& fiber) {
         const Noting note{*this, fiber.incarnation(), "first"};
         fiber.sleep(1_ms);
@@ -175,7 +175,7 @@ TEST_F(ProcessTest, APausedProcessCanBeKilled) {
     EXPECT_EQ(notes_, Notes{"first dead"});
 }
 
-TEST_F(ProcessTest, AnExceptionEndsTheSimulationAndNamesProcessTimeAndEvent) {
+TEST_F(ProcessTest, an_exception_ends_the_simulation_and_names_process_time_and_event) {
     host_.start("b1", [](Fiber& fiber) {
         fiber.sleep(2'500_us);
         throw std::runtime_error("out of luck");
@@ -199,7 +199,7 @@ TEST_F(ProcessTest, AnExceptionEndsTheSimulationAndNamesProcessTimeAndEvent) {
 }
 
 // The runtime counts exceptions in flight per thread; fibers must not see each other's.
-TEST_F(ProcessTest, FibersThatWaitInsideACatchBlockKeepTheirOwnException) {
+TEST_F(ProcessTest, fibers_that_wait_inside_a_catch_block_keep_their_own_exception) {
     for (const char* name : {"one", "two"}) {
         host_.start(name, [this, name](Fiber& fiber) {
             try {
@@ -218,7 +218,7 @@ TEST_F(ProcessTest, FibersThatWaitInsideACatchBlockKeepTheirOwnException) {
     EXPECT_EQ(notes_, (Notes{"one has one", "two has two"}));
 }
 
-TEST(ProcessDeathTest, AFiberThatSwallowsItsKillExceptionStopsTheProgram) {
+TEST(ProcessDeathTest, a_fiber_that_swallows_its_kill_exception_stops_the_program) {
     const auto swallow = [] {
         Simulation simulation(SimulationOptions{.seed = 1});
         Host& host = simulation.add_host({.name = "h"});

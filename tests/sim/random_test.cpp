@@ -8,7 +8,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(Random, TheSameSeedGivesTheSameNumbersEverywhere) {
+TEST(Random, the_same_seed_gives_the_same_numbers_everywhere) {
     // Stored values: they must not depend on compiler, library or processor.
     Random random(42);
     EXPECT_EQ(random.next(), 0x15780b2e0c2ec716u);
@@ -18,7 +18,7 @@ TEST(Random, TheSameSeedGivesTheSameNumbersEverywhere) {
     EXPECT_EQ(Random(42).exponential(1_s).nanoseconds(), 2'478'572'167);
 }
 
-TEST(Random, ADrawInOneStreamMovesNothingInAnother) {
+TEST(Random, a_draw_in_one_stream_moves_nothing_in_another) {
     Random parent(7);
     const std::uint64_t before = parent.split("network").next();
     parent.next();
@@ -26,7 +26,7 @@ TEST(Random, ADrawInOneStreamMovesNothingInAnother) {
     EXPECT_EQ(parent.split("network").next(), before);
 }
 
-TEST(Random, StreamsOfDifferentNamesOrNumbersDiffer) {
+TEST(Random, streams_of_different_names_or_numbers_differ) {
     const Random parent(7);
     EXPECT_NE(parent.split("network").next(), parent.split("disk").next());
     EXPECT_NE(parent.split("host", 1).next(), parent.split("host", 2).next());
@@ -34,7 +34,7 @@ TEST(Random, StreamsOfDifferentNamesOrNumbersDiffer) {
     EXPECT_NE(parent.split("a").split("b").next(), parent.split("b").split("a").next());
 }
 
-RC_GTEST_PROP(Random, DrawsStayWithinTheirBounds, (std::uint64_t seed)) {
+RC_GTEST_PROP(Random, draws_stay_within_their_bounds, (std::uint64_t seed)) {
     Random random(seed);
     const auto bound = *rc::gen::inRange<std::uint64_t>(1, 1'000'000);
     const auto least = *rc::gen::inRange<std::int64_t>(-1'000, 1'000);
@@ -48,14 +48,14 @@ RC_GTEST_PROP(Random, DrawsStayWithinTheirBounds, (std::uint64_t seed)) {
     }
 }
 
-TEST(Random, BoundedDrawsAreFair) {
+TEST(Random, bounded_draws_are_fair) {
     Random random(1);
     std::array<int, 6> seen{};
     for (int i = 0; i < 60'000; ++i) seen[random.below(6)] += 1;
     for (int count : seen) EXPECT_NEAR(count, 10'000, 400);
 }
 
-TEST(Random, ChancesComeTrueAsOftenAsTheySay) {
+TEST(Random, chances_come_true_as_often_as_they_say) {
     Random random(1);
     int often = 0;
     for (int i = 0; i < 100'000; ++i) {
@@ -67,7 +67,7 @@ TEST(Random, ChancesComeTrueAsOftenAsTheySay) {
 }
 
 // P(X > x) = exp(-x / mean): checked at the mean and at its quantiles of 1/2 and 1/1000.
-TEST(Random, ExponentialDrawsFollowTheLaw) {
+TEST(Random, exponential_draws_follow_the_law) {
     Random random(1);
     constexpr int kDraws = 200'000;
     std::int64_t sum_us = 0;

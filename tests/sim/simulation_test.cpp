@@ -15,7 +15,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(Simulation, RunningUpToAnInstantIncludesIt) {
+TEST(Simulation, running_up_to_an_instant_includes_it) {
     Simulation simulation(SimulationOptions{.seed = 1});
     int happened = 0;
     simulation.at(Instant::origin() + 5_ms, [&] { happened += 1; });
@@ -25,7 +25,7 @@ TEST(Simulation, RunningUpToAnInstantIncludesIt) {
     EXPECT_EQ(simulation.now(), Instant::origin() + 5_ms);
 }
 
-TEST(Simulation, RunningUntilIdleEndsWithTheLastEvent) {
+TEST(Simulation, running_until_idle_ends_with_the_last_event) {
     Simulation simulation(SimulationOptions{.seed = 1});
     simulation.at(Instant::origin() + 7_s, [] {});
     simulation.run_until_idle();
@@ -33,7 +33,7 @@ TEST(Simulation, RunningUntilIdleEndsWithTheLastEvent) {
 }
 
 // A deadline that no fiber waits for any more is not an event, although it is in the queue.
-TEST(Simulation, TimeDoesNotPassForDeadlinesThatWereKept) {
+TEST(Simulation, time_does_not_pass_for_deadlines_that_were_kept) {
     Simulation simulation(SimulationOptions{.seed = 1});
     Host& host = simulation.add_host({.name = "h"});
     kernel::WaitQueue queue;
@@ -44,7 +44,7 @@ TEST(Simulation, TimeDoesNotPassForDeadlinesThatWereKept) {
 }
 
 // A deadline that is renewed with each message must not leave an entry for each message.
-TEST(Simulation, RenewedDeadlinesDoNotFillTheEventQueue) {
+TEST(Simulation, renewed_deadlines_do_not_fill_the_event_queue) {
     Simulation simulation(SimulationOptions{.seed = 1});
     Host& host = simulation.add_host({.name = "h"});
     std::size_t most_waiting = 0;
@@ -63,13 +63,13 @@ TEST(Simulation, RenewedDeadlinesDoNotFillTheEventQueue) {
     EXPECT_LT(most_waiting, 5u);
 }
 
-TEST(Simulation, AnExceptionInAnActionEndsTheSimulation) {
+TEST(Simulation, an_exception_in_an_action_ends_the_simulation) {
     Simulation simulation(SimulationOptions{.seed = 1});
     simulation.at(Instant::origin() + 1_ms, [] { throw std::runtime_error("no"); });
     EXPECT_THROW(simulation.run_until_idle(), ProcessFailure);
 }
 
-TEST(Simulation, SimulationsFollowOneAnotherInAThread) {
+TEST(Simulation, simulations_follow_one_another_in_a_thread) {
     for (int i = 0; i < 100; ++i) {
         Simulation simulation(SimulationOptions{.seed = 1});
         Host& host = simulation.add_host({.name = "h"});
@@ -78,7 +78,7 @@ TEST(Simulation, SimulationsFollowOneAnotherInAThread) {
     }
 }
 
-TEST(Simulation, DestructorsThatRunAtItsEndAreNotRecorded) {
+TEST(Simulation, destructors_that_run_at_its_end_are_not_recorded) {
     struct Counts final : TraceSubscriber {
         void on_event(const Event&) override { facts += 1; }
         int facts = 0;
@@ -111,7 +111,7 @@ std::vector<std::string> order_of_running(kernel::ReadyOrder order, std::uint64_
     return ran;
 }
 
-TEST(Simulation, FibersReadyAtOneInstantRunInFifoOrSeededOrder) {
+TEST(Simulation, fibers_ready_at_one_instant_run_in_fifo_or_seeded_order) {
     using enum kernel::ReadyOrder;
     const std::vector<std::string> in_order{"a", "b", "c", "d", "e"};
     EXPECT_EQ(order_of_running(kFifo, 1), in_order);
@@ -143,7 +143,7 @@ std::vector<std::string> order_with_priorities(std::uint64_t seed,
     return ran;
 }
 
-TEST(Simulation, PrioritiesStayTheSameUntilAStepChangesOne) {
+TEST(Simulation, priorities_stay_the_same_until_a_step_changes_one) {
     const std::vector<std::string> ran = order_with_priorities(3, {});
     const std::vector first(ran.begin(), ran.begin() + 3);
     EXPECT_EQ(std::vector(ran.begin() + 3, ran.begin() + 6), first);
@@ -156,7 +156,7 @@ TEST(Simulation, PrioritiesStayTheSameUntilAStepChangesOne) {
     EXPECT_NE(order_with_priorities(4, {}), ran);
 }
 
-TEST(Simulation, AFiberThatYieldsRunsAfterAllOthersInEachOrder) {
+TEST(Simulation, a_fiber_that_yields_runs_after_all_others_in_each_order) {
     using enum kernel::ReadyOrder;
     for (const auto order : {kFifo, kRandom, kPriority}) {
         for (std::uint64_t seed = 1; seed <= 10; ++seed) {
@@ -184,7 +184,7 @@ void with_fiber(FiberBody body) {
     simulation.run_for(10_ms);
 }
 
-TEST(SimulationDeathTest, WaitingOutsideOfTheOwnFiberNamesEventProcessTimeAndSeed) {
+TEST(SimulationDeathTest, waiting_outside_of_the_own_fiber_names_event_process_time_and_seed) {
     const auto misuse = [] {
         with_fiber([](Fiber& fiber) {
             fiber.sleep(1_ms);
@@ -198,7 +198,7 @@ TEST(SimulationDeathTest, WaitingOutsideOfTheOwnFiberNamesEventProcessTimeAndSee
                  "reproduce: assize run x.toml");
 }
 
-TEST(SimulationDeathTest, AnEventInThePastWouldTurnTimeBack) {
+TEST(SimulationDeathTest, an_event_in_the_past_would_turn_time_back) {
     const auto misuse = [] {
         with_fiber([](Fiber& fiber) {
             fiber.sleep(1_ms);
@@ -208,7 +208,7 @@ TEST(SimulationDeathTest, AnEventInThePastWouldTurnTimeBack) {
     EXPECT_DEATH(misuse(), "invariant violated: an event is posted for the past");
 }
 
-TEST(SimulationDeathTest, AFiberCannotJoinItself) {
+TEST(SimulationDeathTest, a_fiber_cannot_join_itself) {
     const auto misuse = [] {
         with_fiber([](Fiber& fiber) {
             std::optional<FiberHandle> self;
@@ -219,14 +219,14 @@ TEST(SimulationDeathTest, AFiberCannotJoinItself) {
     EXPECT_DEATH(misuse(), "invariant violated: a fiber joins itself");
 }
 
-TEST(SimulationDeathTest, ASimulationCannotRunInsideAFiber) {
+TEST(SimulationDeathTest, a_simulation_cannot_run_inside_a_fiber) {
     const auto misuse = [] {
         with_fiber([](Fiber& fiber) { fiber.host().simulation().run_for(1_ms); });
     };
     EXPECT_DEATH(misuse(), "invariant violated: a simulation is run from inside");
 }
 
-TEST(SimulationDeathTest, AThreadHoldsOneSimulationAtATime) {
+TEST(SimulationDeathTest, a_thread_holds_one_simulation_at_a_time) {
     const auto misuse = [] {
         Simulation first(SimulationOptions{.seed = 1});
         Simulation second(SimulationOptions{.seed = 2});

@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::string_view kWords[]{"key", "value", "values", "poll"};
 
-TEST(Spelling, AnInsertionDeletionReplacementOrSwapIsOneEdit) {
+TEST(Spelling, an_insertion_deletion_replacement_or_swap_is_one_edit) {
     for (const char* word : {"polll", "pol", "pall", "ploll", "opll", "plol"}) {
         EXPECT_EQ(one_edit_from(word, kWords), "poll") << word;
     }
@@ -18,7 +18,7 @@ TEST(Spelling, AnInsertionDeletionReplacementOrSwapIsOneEdit) {
     EXPECT_FALSE(one_edit_from("kex", kWords)) << "too short";
 }
 
-TEST(Spelling, FindsTheClosestWordWithinTheLimit) {
+TEST(Spelling, finds_the_closest_word_within_the_limit) {
     EXPECT_EQ(most_similar("valeus", kWords, 3).value().word, "values");
     EXPECT_EQ(most_similar("vlaeu", kWords, 2).value().edits, 2u);
     EXPECT_FALSE(most_similar("vlaeu", kWords, 1));

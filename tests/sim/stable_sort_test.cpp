@@ -11,7 +11,7 @@
 namespace assize::sim {
 namespace {
 
-RC_GTEST_PROP(StableSort, GivesTheOrderOfTheStandardLibrary, (std::vector<int> numbers)) {
+RC_GTEST_PROP(StableSort, gives_the_order_of_the_standard_library, (std::vector<int> numbers)) {
     const auto coarse_key = [](int number) { return number % 4; };
     std::vector<int> expected = numbers;
     std::ranges::stable_sort(expected, std::greater(), coarse_key);

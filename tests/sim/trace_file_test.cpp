@@ -47,7 +47,7 @@ protected:
     Trace trace_;
 };
 
-TEST_F(TraceFileTest, ALineSaysAllThatAFactSays) {
+TEST_F(TraceFileTest, a_line_says_all_that_a_fact_says) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);
     trace_.add_process("b\"1");
@@ -73,7 +73,7 @@ TEST_F(TraceFileTest, ALineSaysAllThatAFactSays) {
         "fact": {"host": 3, "by_ns": -5000000000}})"));
 }
 
-TEST_F(TraceFileTest, EachFrameCanBeFoundByItsIndexAndReadAlone) {
+TEST_F(TraceFileTest, each_frame_can_be_found_by_its_index_and_read_alone) {
     auto file = TraceFile::create(path_, trace_);
     for (std::int64_t id = 1; id <= 30'000; ++id) {
         trace_.emit(Instant::at(Duration::nanoseconds(id * 7)), std::nullopt, HostBooted{HostId(1)},
@@ -98,7 +98,7 @@ TEST_F(TraceFileTest, EachFrameCanBeFoundByItsIndexAndReadAlone) {
     EXPECT_EQ(next_id, 30'001u);
 }
 
-TEST_F(TraceFileTest, ALentFileHasAllFactsSoFarAndEndsAsAnyOther) {
+TEST_F(TraceFileTest, a_lent_file_has_all_facts_so_far_and_ends_as_any_other) {
     auto lent = TraceFile::create(path_, trace_);
     auto other = TraceFile::create(folder_ / "other", trace_);
     for (std::size_t facts = 1; facts <= 3; ++facts) {
@@ -112,7 +112,7 @@ TEST_F(TraceFileTest, ALentFileHasAllFactsSoFarAndEndsAsAnyOther) {
     EXPECT_EQ(fs::file_size(path_), fs::file_size(folder_ / "other"));
 }
 
-TEST_F(TraceFileTest, TheFileAppearsOnlyWhenItIsComplete) {
+TEST_F(TraceFileTest, the_file_appears_only_when_it_is_complete) {
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);
     for (int i = 0; i < 50'000; ++i) {
@@ -125,7 +125,7 @@ TEST_F(TraceFileTest, TheFileAppearsOnlyWhenItIsComplete) {
     EXPECT_LT(fs::file_size(path_), 500'000u);
 }
 
-TEST_F(TraceFileTest, AnUnfinishedTraceLeavesNothingBehind) {
+TEST_F(TraceFileTest, an_unfinished_trace_leaves_nothing_behind) {
     {
         auto file = TraceFile::create(path_, trace_);
         ASSERT_TRUE(file);
@@ -134,14 +134,14 @@ TEST_F(TraceFileTest, AnUnfinishedTraceLeavesNothingBehind) {
     trace_.emit(Instant::origin(), std::nullopt, HostBooted{HostId(1)}, {.changed = Changed::kYes});
 }
 
-TEST_F(TraceFileTest, WhatCannotBeWrittenIsNamed) {
+TEST_F(TraceFileTest, what_cannot_be_written_is_named) {
     const auto nowhere = TraceFile::create(folder_ / "nowhere" / "trace.jsonl.zst", trace_);
     ASSERT_FALSE(nowhere);
     EXPECT_NE(nowhere.error().what.find("nowhere/trace.jsonl.zst: No such file"),
               std::string::npos);
 }
 
-TEST_F(TraceFileTest, AFullDiskIsReported) {
+TEST_F(TraceFileTest, a_full_disk_is_reported) {
     fs::create_symlink("/dev/full", folder_ / "trace.jsonl.zst.part");
     auto file = TraceFile::create(path_, trace_);
     ASSERT_TRUE(file);

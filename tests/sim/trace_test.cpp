@@ -48,7 +48,7 @@ std::uint64_t hash_of(const auto& fact, Instant at, const About& about,
     return trace.hash();
 }
 
-TEST(Trace, IdsCountUpFromOne) {
+TEST(Trace, ids_count_up_from_one) {
     Trace trace;
     EXPECT_EQ(trace.emit(Instant::origin(), std::nullopt, kPainted, {.changed = Changed::kYes}),
               EventId(1));
@@ -59,7 +59,7 @@ TEST(Trace, IdsCountUpFromOne) {
 
 // The canonical bytes must not change without a reason: this number changes only together with
 // them.
-TEST(Trace, TheHashOfATraceIsTheSameOnEveryMachine) {
+TEST(Trace, the_hash_of_a_trace_is_the_same_on_every_machine) {
     Trace trace;
     trace.add_process("b1");
     const NameId orders = trace.intern("orders-0");
@@ -71,7 +71,7 @@ TEST(Trace, TheHashOfATraceIsTheSameOnEveryMachine) {
     EXPECT_EQ(trace.hash(), 4098945034231835206u);
 }
 
-TEST(Trace, EveryPartOfAFactIsInTheHash) {
+TEST(Trace, every_part_of_a_fact_is_in_the_hash) {
     const About plain{.changed = Changed::kYes};
     const Instant at = Instant::origin() + 1_ms;
     const std::uint64_t hash = hash_of(kPainted, at, plain);
@@ -91,7 +91,7 @@ TEST(Trace, EveryPartOfAFactIsInTheHash) {
     EXPECT_NE(hash_of(kPainted, at, plain, Emitter{ProcessId(0), IncarnationId(1)}), hash);
 }
 
-TEST(Trace, SubscribersSeeEachFactWithItsType) {
+TEST(Trace, subscribers_see_each_fact_with_its_type) {
     struct Greens final : TraceSubscriber {
         void on_event(const Event& event) override {
             if (const auto* painted = event.as<Painted>()) areas.push_back(painted->area);
@@ -112,7 +112,7 @@ TEST(Trace, SubscribersSeeEachFactWithItsType) {
     EXPECT_EQ(greens.washed, 1);
 }
 
-TEST(Trace, NamesAreInternedOnce) {
+TEST(Trace, names_are_interned_once) {
     Trace trace;
     const NameId orders = trace.intern("orders-0");
     EXPECT_EQ(trace.intern("orders-0"), orders);
@@ -120,7 +120,7 @@ TEST(Trace, NamesAreInternedOnce) {
     EXPECT_EQ(trace.name(orders), "orders-0");
 }
 
-TEST(Trace, NamesKeepTheirIdsWhileManyAreAdded) {
+TEST(Trace, names_keep_their_ids_while_many_are_added) {
     Trace trace;
     for (int round = 0; round < 2; ++round) {
         for (std::uint32_t i = 0; i < 5000; ++i) {
@@ -129,7 +129,7 @@ TEST(Trace, NamesKeepTheirIdsWhileManyAreAdded) {
     }
 }
 
-TEST(Trace, SubjectsTouchWhenTheyNameTheSameAndOverlap) {
+TEST(Trace, subjects_touch_when_they_name_the_same_and_overlap) {
     const Subject records{"records", NameId(0), 40, 42};
     EXPECT_TRUE(records.touches({"records", NameId(0), 41, 50}));
     EXPECT_FALSE(records.touches({"records", NameId(0), 42, 50}));
@@ -137,7 +137,7 @@ TEST(Trace, SubjectsTouchWhenTheyNameTheSameAndOverlap) {
     EXPECT_FALSE(records.touches({"leader_epoch", NameId(0), 41, 50}));
 }
 
-TEST(RunningHash, TheHashDependsOnTheBytesAndNotOnHowTheyCame) {
+TEST(RunningHash, the_hash_depends_on_the_bytes_and_not_on_how_they_came) {
     RunningHash whole;
     RunningHash parts;
     const std::string text(5'000, 'x');

@@ -12,18 +12,18 @@
 namespace assize {
 namespace {
 
-RC_GTEST_PROP(Worlds, TheSameSeedGivesTheSameTrace, (std::uint64_t seed)) {
+RC_GTEST_PROP(Worlds, the_same_seed_gives_the_same_trace, (std::uint64_t seed)) {
     RC_ASSERT(run_small_world(seed) == run_small_world(seed));
 }
 
-TEST(Worlds, DifferentSeedsGiveDifferentTraces) {
+TEST(Worlds, different_seeds_give_different_traces) {
     std::set<std::uint64_t> hashes;
     for (std::uint64_t seed = 1; seed <= 20; ++seed)
         hashes.insert(run_small_world(seed).trace_hash);
     EXPECT_EQ(hashes.size(), 20u);
 }
 
-TEST(Worlds, SmallWorldsAreNotQuiet) {
+TEST(Worlds, small_worlds_are_not_quiet) {
     std::uint64_t facts = 0;
     for (std::uint64_t seed = 1; seed <= 20; ++seed) facts += run_small_world(seed).facts;
     EXPECT_GT(facts, 20u * 200u);

@@ -37,7 +37,7 @@ protected:
     ForgottenRecords forgotten{box.transactions()};
 };
 
-TEST_F(ForgottenRecordsTest, APartitionIsConfirmedAndThenForgotten) {
+TEST_F(ForgottenRecordsTest, a_partition_is_confirmed_and_then_forgotten) {
     confirm(Latest::kHasIt);
     EXPECT_TRUE(forgotten.all().empty());
     forget();
@@ -47,13 +47,13 @@ TEST_F(ForgottenRecordsTest, APartitionIsConfirmedAndThenForgotten) {
     EXPECT_EQ(forgotten.all()[0].kind, UncommittedRecord::Kind::kAddition);
 }
 
-TEST_F(ForgottenRecordsTest, AReplacedCoordinatorConfirmsWhatItsSuccessorLacks) {
+TEST_F(ForgottenRecordsTest, a_replaced_coordinator_confirms_what_its_successor_lacks) {
     forget();
     confirm(Latest::kLacksIt);
     EXPECT_EQ(forgotten.all().size(), 1u);
 }
 
-TEST_F(ForgottenRecordsTest, APartitionThatIsAddedAgainExemptsNothing) {
+TEST_F(ForgottenRecordsTest, a_partition_that_is_added_again_exempts_nothing) {
     forget();
     confirm(Latest::kHasIt);
     confirm(Latest::kLacksIt);  // A late answer, after the transaction has ended.

@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "checkers/jepsen/history/read.h"
-#include "tests/checkers/history/legal_history.h"
+#include "tests/checkers/jepsen/history/legal_history.h"
 
 namespace assize::checkers {
 namespace {

@@ -32,7 +32,7 @@ protected:
     UnreadOfOneReplica() : Unread(1) {}
 };
 
-TEST_F(UnreadOfOneReplica, NamesTheOnlyReplicaAndTheReasonOfItsEnd) {
+TEST_F(UnreadOfOneReplica, names_the_only_replica_and_the_reason_of_its_end) {
     trial.decide({.leader = std::nullopt, .isr = {1}});
     trial.tell("broker-1",
                model::LogDirectoryFailed{
@@ -43,7 +43,7 @@ TEST_F(UnreadOfOneReplica, NamesTheOnlyReplicaAndTheReasonOfItsEnd) {
               "(disk full)");
 }
 
-TEST_F(Unread, NamesAllReplicasThatAreNeeded) {
+TEST_F(Unread, names_all_replicas_that_are_needed) {
     trial.decide({.leader = std::nullopt, .isr = {2}, .elr = {3}});
     trial.crash("broker-2");
     trial.lose_power("broker-3");
@@ -52,14 +52,14 @@ TEST_F(Unread, NamesAllReplicasThatAreNeeded) {
               "down: broker-2 (crashed), broker-3 (no power)");
 }
 
-TEST_F(Unread, NamesTheReplicasThatAreMissingInTheIsr) {
+TEST_F(Unread, names_the_replicas_that_are_missing_in_the_isr) {
     trial.decide({.isr = {1}});
     EXPECT_EQ(why(),
               "1 acknowledged record could not be checked: orders-0 has fewer in-sync replicas (1) "
               "than min.insync.replicas=2, so its high watermark does not advance");
 }
 
-TEST_F(Unread, SaysSoWhenThereIsNoLeaderOrNoTime) {
+TEST_F(Unread, says_so_when_there_is_no_leader_or_no_time) {
     EXPECT_EQ(why(),
               "1 acknowledged record could not be checked: orders-0 could not be read to its end "
               "in time");

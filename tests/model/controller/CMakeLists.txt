@@ -15,4 +15,5 @@ assize_test(
   revert_test.cpp
   topic_control_test.cpp
   DEPENDS
-  assize::model)
+  assize::model
+  SLOW "ControllerQuorumTest.*_after_any_crashes")

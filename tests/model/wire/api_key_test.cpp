@@ -8,7 +8,7 @@
 namespace assize::model::wire {
 namespace {
 
-TEST(ApiKey, IsTheIndexIntoTheTable) {
+TEST(ApiKey, is_the_index_into_the_table) {
     std::int16_t index = 0;
     for (const Api& api : all_apis()) {
         EXPECT_EQ(static_cast<std::int16_t>(api.key), index++) << api.name;
@@ -18,7 +18,7 @@ TEST(ApiKey, IsTheIndexIntoTheTable) {
     EXPECT_EQ(index, 95);
 }
 
-TEST(ApiKey, OtherNumbersAreNoKeys) {
+TEST(ApiKey, other_numbers_are_no_keys) {
     for (const int number : {-1, 95, 32767, -32768}) {
         const auto key = static_cast<ApiKey>(number);
         EXPECT_EQ(find_api(key), nullptr);
@@ -28,7 +28,7 @@ TEST(ApiKey, OtherNumbersAreNoKeys) {
     }
 }
 
-TEST(ApiKey, TheTableSaysVersionsAndListeners) {
+TEST(ApiKey, the_table_says_versions_and_listeners) {
     const Api& fetch = *find_api(ApiKey::kFetch);
     EXPECT_EQ(fetch.known, (VersionRange{0, 18}));
     EXPECT_EQ(fetch.offered, (VersionRange{4, 18}));
@@ -43,7 +43,7 @@ TEST(ApiKey, TheTableSaysVersionsAndListeners) {
         << "the unstable version is not offered";
 }
 
-TEST(ApiKey, WhatKafkaOffersCanBeEncoded) {
+TEST(ApiKey, what_kafka_offers_can_be_encoded) {
     for (const Api& api : all_apis()) {
         if (!api.offered) continue;
         EXPECT_TRUE(is_known(api.key, api.offered->min)) << api.name;

@@ -27,14 +27,14 @@ std::vector<std::int64_t> base_offsets(std::span<const std::byte> bytes) {
     return offsets;
 }
 
-TEST(BatchRange, WalksAllBatches) {
+TEST(BatchRange, walks_all_batches) {
     const auto bytes = three_batches();
     EXPECT_EQ(base_offsets(bytes), (std::vector<std::int64_t>{0, 2, 4}));
     EXPECT_EQ(BatchRange(bytes).whole_bytes(), bytes.size());
     EXPECT_TRUE(base_offsets({}).empty());
 }
 
-TEST(BatchRange, StopsWhereABatchIsCutOff) {
+TEST(BatchRange, stops_where_a_batch_is_cut_off) {
     const auto bytes = three_batches();
     const std::size_t one = bytes.size() / 3;
     for (std::size_t size = 0; size <= bytes.size(); ++size) {
@@ -44,7 +44,7 @@ TEST(BatchRange, StopsWhereABatchIsCutOff) {
     }
 }
 
-TEST(BatchRange, StopsAtABadBatchAndSaysWhere) {
+TEST(BatchRange, stops_at_a_bad_batch_and_says_where) {
     auto bytes = three_batches();
     const std::size_t one = bytes.size() / 3;
     bytes[one + layout::kMagic] = std::byte{1};

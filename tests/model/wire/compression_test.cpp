@@ -23,7 +23,7 @@ std::vector<std::byte> zeros(std::size_t size) {
     return std::vector<std::byte>(size);
 }
 
-RC_GTEST_PROP(Compression, UnpacksWhatItPacked, ()) {
+RC_GTEST_PROP(Compression, unpacks_what_it_packed, ()) {
     const auto bytes = *rc::gen::oneOf(any_bytes(), repeated_bytes());
     for (const Compression codec : kEveryCompression) {
         const auto unpacked = decompress(codec, compress(codec, bytes), kLimit);
@@ -32,7 +32,7 @@ RC_GTEST_PROP(Compression, UnpacksWhatItPacked, ()) {
     }
 }
 
-RC_GTEST_PROP(Compression, PacksTheSameIntoTheSame, ()) {
+RC_GTEST_PROP(Compression, packs_the_same_into_the_same, ()) {
     const auto bytes = *repeated_bytes();
     for (const Compression codec : kCodecs) {
         const auto packed = compress(codec, bytes);
@@ -41,7 +41,7 @@ RC_GTEST_PROP(Compression, PacksTheSameIntoTheSame, ()) {
     }
 }
 
-RC_GTEST_PROP(Compression, SurvivesBytesThatAreNothing, ()) {
+RC_GTEST_PROP(Compression, survives_bytes_that_are_nothing, ()) {
     const auto bytes = *any_bytes();
     for (const Compression codec : kCodecs) {
         const auto unpacked = decompress(codec, bytes, kLimit);
@@ -49,7 +49,7 @@ RC_GTEST_PROP(Compression, SurvivesBytesThatAreNothing, ()) {
     }
 }
 
-RC_GTEST_PROP(Compression, SurvivesDamage, ()) {
+RC_GTEST_PROP(Compression, survives_damage, ()) {
     const auto bytes = *repeated_bytes();
     for (const Compression codec : kCodecs) {
         auto packed = compress(codec, bytes);
@@ -62,7 +62,7 @@ RC_GTEST_PROP(Compression, SurvivesDamage, ()) {
     }
 }
 
-TEST(Compression, RefusesWhatIsCutOff) {
+TEST(Compression, refuses_what_is_cut_off) {
     const auto bytes = zeros(1000);
     for (const Compression codec : kCodecs) {
         const auto packed = compress(codec, bytes);
@@ -76,7 +76,7 @@ TEST(Compression, RefusesWhatIsCutOff) {
     }
 }
 
-TEST(Compression, IgnoresOrRefusesWhatFollowsTheEndAsJavaDoes) {
+TEST(Compression, ignores_or_refuses_what_follows_the_end_as_java_does) {
     for (const Compression codec : kCodecs) {
         auto packed = compress(codec, zeros(1000));
         packed.push_back(std::byte{0});
@@ -88,7 +88,7 @@ TEST(Compression, IgnoresOrRefusesWhatFollowsTheEndAsJavaDoes) {
     }
 }
 
-TEST(Compression, PacksBetterAtAHigherLevel) {
+TEST(Compression, packs_better_at_a_higher_level) {
     std::string text;
     for (int i = 0; i < 5000; ++i) text += std::to_string(i * i % 977) + ",";
     const auto size = [&](Compression codec, std::optional<std::int32_t> level) {
@@ -104,7 +104,7 @@ TEST(Compression, PacksBetterAtAHigherLevel) {
     EXPECT_EQ(size(Compression::kZstd, 3), size(Compression::kZstd, std::nullopt));
 }
 
-TEST(Compression, RefusesABombAtItsLimitAndNoEarlier) {
+TEST(Compression, refuses_a_bomb_at_its_limit_and_no_earlier) {
     constexpr std::size_t kSize = 3'000'000;
     for (const Compression codec : kEveryCompression) {
         const auto packed = compress(codec, zeros(kSize));
@@ -115,14 +115,14 @@ TEST(Compression, RefusesABombAtItsLimitAndNoEarlier) {
     }
 }
 
-TEST(Compression, HasKafkasNames) {
+TEST(Compression, has_kafkas_names) {
     for (const Compression codec : kEveryCompression) {
         EXPECT_EQ(compression_named(to_string(codec)), codec);
     }
     EXPECT_EQ(compression_named("producer"), std::nullopt);
 }
 
-TEST(Compression, FitsTheStackOfAFiber) {
+TEST(Compression, fits_the_stack_of_a_fiber) {
     sim::Simulation world({.seed = 1});
     sim::Host& host = world.add_host({.name = "h1"});
     int done = 0;
@@ -140,7 +140,7 @@ TEST(Compression, FitsTheStackOfAFiber) {
     EXPECT_EQ(done, 5);
 }
 
-TEST(Snappy, WritesTheFramingOfJava) {
+TEST(Snappy, writes_the_framing_of_java) {
     const auto packed = compress(Compression::kSnappy, bytes_of("abc"));
     // Magic, two versions, then one block: its length, 3 bytes to come, a literal of 3.
     EXPECT_EQ(to_hex(packed),
@@ -151,7 +151,7 @@ TEST(Snappy, WritesTheFramingOfJava) {
               "0308616263");
 }
 
-TEST(Snappy, WritesBlocksOf32KiB) {
+TEST(Snappy, writes_blocks_of_32_kib) {
     const auto packed = compress(Compression::kSnappy, zeros(32 * 1024 + 1));
     const std::string last_block =
         "00000003"
@@ -161,7 +161,7 @@ TEST(Snappy, WritesBlocksOf32KiB) {
     EXPECT_TRUE(to_hex(packed).ends_with(last_block));
 }
 
-TEST(Snappy, ReadsOneRawBlock) {
+TEST(Snappy, reads_one_raw_block) {
     std::string text(5000, 'x');
     text += "end";
     std::string packed;
@@ -171,7 +171,7 @@ TEST(Snappy, ReadsOneRawBlock) {
     EXPECT_TRUE(std::ranges::equal(*unpacked, bytes_of(text)));
 }
 
-TEST(Snappy, RefusesABlockThatClaimsMoreThanItCanHold) {
+TEST(Snappy, refuses_a_block_that_claims_more_than_it_can_hold) {
     // A claimed size of 2^31 bytes: rejected without decompression.
     const auto unpacked =
         decompress(Compression::kSnappy, from_hex("8080808008"), std::size_t{1} << 40);
@@ -179,7 +179,7 @@ TEST(Snappy, RefusesABlockThatClaimsMoreThanItCanHold) {
     EXPECT_EQ(unpacked.error(), CompressionError::kMalformed);
 }
 
-TEST(Lz4, WritesTheFrameOfJava) {
+TEST(Lz4, writes_the_frame_of_java) {
     const auto packed = to_hex(compress(Compression::kLz4, bytes_of("a")));
     // Magic; version 1 with independent blocks; of 64 KiB; checksum of these; one stored block;
     // end.
@@ -193,7 +193,7 @@ TEST(Lz4, WritesTheFrameOfJava) {
               "00000000");
 }
 
-TEST(Lz4, RefusesBlocksThatReferToEachOtherAsJavaDoes) {
+TEST(Lz4, refuses_blocks_that_refer_to_each_other_as_java_does) {
     const auto text = std::string(200'000, 'x');
     LZ4F_preferences_t preferences = LZ4F_INIT_PREFERENCES;
     preferences.frameInfo.blockMode = LZ4F_blockLinked;
@@ -203,7 +203,7 @@ TEST(Lz4, RefusesBlocksThatReferToEachOtherAsJavaDoes) {
     EXPECT_FALSE(decompress(Compression::kLz4, packed, kLimit));
 }
 
-TEST(Zstd, RefusesAFrameThatAsksForALargeWindow) {
+TEST(Zstd, refuses_a_frame_that_asks_for_a_large_window) {
     // Magic, a descriptor without content size, a window of 2^27, an empty last block.
     const auto unpacked = decompress(Compression::kZstd, from_hex("28b52ffd 00 88 010000"), kLimit);
     ASSERT_FALSE(unpacked);

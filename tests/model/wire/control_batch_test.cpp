@@ -14,7 +14,7 @@ constexpr EndTransactionMarker kCommit{.result = TransactionResult::kCommit,
                                        .producer_epoch = ProducerEpoch(4),
                                        .coordinator_epoch = 0};
 
-TEST(ControlBatch, EndsATransactionWithKafkasBytes) {
+TEST(ControlBatch, ends_a_transaction_with_kafkas_bytes) {
     const auto bytes = end_transaction_batch(kStamp, kCommit);
     const auto batch = first_batch(bytes);
     ASSERT_TRUE(batch);
@@ -28,7 +28,7 @@ TEST(ControlBatch, EndsATransactionWithKafkasBytes) {
               to_hex(from_hex("20 00 00 00 08 00000001 0c 0000 00000000 00")));
 }
 
-TEST(ControlBatch, ReadsTheMarkersItWrites) {
+TEST(ControlBatch, reads_the_markers_it_writes) {
     auto marker = kCommit;
     marker.coordinator_epoch = 17;
     for (const auto result : {TransactionResult::kAbort, TransactionResult::kCommit}) {
@@ -38,7 +38,7 @@ TEST(ControlBatch, ReadsTheMarkersItWrites) {
     }
 }
 
-TEST(ControlBatch, SaysWhoLeadsTheQuorumWithKafkasBytes) {
+TEST(ControlBatch, says_who_leads_the_quorum_with_kafkas_bytes) {
     LeaderChangeMessage message;
     message.leader_id = 1;
     message.voters = {{.voter_id = 1}, {.voter_id = 2}};
@@ -62,7 +62,7 @@ TEST(ControlBatch, SaysWhoLeadsTheQuorumWithKafkasBytes) {
     EXPECT_EQ(end_transaction_marker(*batch).error(), BatchError::kBadControl);
 }
 
-TEST(ControlBatch, ReadsWhatTheQuorumSays) {
+TEST(ControlBatch, reads_what_the_quorum_says) {
     LeaderChangeMessage leader_change;
     leader_change.version = 1;
     leader_change.leader_id = 3;
@@ -89,7 +89,7 @@ TEST(ControlBatch, ReadsWhatTheQuorumSays) {
     }
 }
 
-TEST(ControlBatch, RefusesAMessageThatCannotBeRead) {
+TEST(ControlBatch, refuses_a_message_that_cannot_be_read) {
     const auto refuses = [](ControlType type, std::string_view hex) {
         const auto value = from_hex(hex);
         return control_message({.type = type, .value = value}) ==
@@ -104,7 +104,7 @@ TEST(ControlBatch, RefusesAMessageThatCannotBeRead) {
     EXPECT_TRUE(refuses(ControlType::kCommit, "0000 00000000"));
 }
 
-TEST(ControlBatch, RefusesWhatIsNoControlRecord) {
+TEST(ControlBatch, refuses_what_is_no_control_record) {
     struct Case {
         std::string_view what;
         bool control;
@@ -129,7 +129,7 @@ TEST(ControlBatch, RefusesWhatIsNoControlRecord) {
     }
 }
 
-TEST(ControlBatch, RefusesAMarkerThatIsCutShort) {
+TEST(ControlBatch, refuses_a_marker_that_is_cut_short) {
     const ProducerStamp producer{
         .id = ProducerId(11), .epoch = ProducerEpoch(4), .base_sequence = {}};
     RecordBatchBuilder builder({.producer = producer, .transactional = true, .control = true});

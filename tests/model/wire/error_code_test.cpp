@@ -5,7 +5,7 @@
 namespace assize::model::wire {
 namespace {
 
-TEST(ErrorCode, HasKafkasNumberAndName) {
+TEST(ErrorCode, has_kafkas_number_and_name) {
     EXPECT_EQ(static_cast<int>(ErrorCode::kUnknownServerError), -1);
     EXPECT_EQ(static_cast<int>(ErrorCode::kNone), 0);
     EXPECT_EQ(static_cast<int>(ErrorCode::kNotLeaderOrFollower), 6);
@@ -15,7 +15,7 @@ TEST(ErrorCode, HasKafkasNumberAndName) {
     EXPECT_EQ(to_string(static_cast<ErrorCode>(9999)), "?");
 }
 
-TEST(ErrorCode, SaysWhatMayBeTriedAgain) {
+TEST(ErrorCode, says_what_may_be_tried_again) {
     EXPECT_TRUE(is_retriable(ErrorCode::kNotEnoughReplicas));
     EXPECT_TRUE(is_retriable(ErrorCode::kNotLeaderOrFollower));
     EXPECT_TRUE(is_retriable(ErrorCode::kCorruptMessage));
@@ -25,7 +25,7 @@ TEST(ErrorCode, SaysWhatMayBeTriedAgain) {
     EXPECT_FALSE(is_retriable(static_cast<ErrorCode>(9999)));
 }
 
-TEST(ErrorCode, SaysWhatCallsForNewMetadata) {
+TEST(ErrorCode, says_what_calls_for_new_metadata) {
     EXPECT_TRUE(refreshes_metadata(ErrorCode::kNotLeaderOrFollower));
     EXPECT_TRUE(refreshes_metadata(ErrorCode::kFencedLeaderEpoch));
     EXPECT_FALSE(refreshes_metadata(ErrorCode::kNotEnoughReplicas));

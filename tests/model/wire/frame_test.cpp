@@ -16,7 +16,7 @@ RequestHeader header_of(ApiKey key, std::int16_t version) {
     return {.api_key = key, .api_version = version, .correlation_id = 7, .client_id = "me"};
 }
 
-TEST(Frame, ARequestHasItsSizeAHeaderAndTheMessage) {
+TEST(Frame, a_request_has_its_size_a_header_and_the_message) {
     const HeartbeatRequest request{.group_id = "g", .generation_id = 1, .member_id = "m"};
     EXPECT_EQ(to_hex(encode_request(header_of(ApiKey::kHeartbeat, 0), request)),
               "00000016"
@@ -42,12 +42,12 @@ TEST(Frame, ARequestHasItsSizeAHeaderAndTheMessage) {
         << "the name of the client keeps its old form";
 }
 
-TEST(Frame, ABareTokenHasOnlyItsSizeBeforeIt) {
+TEST(Frame, a_bare_token_has_only_its_size_before_it) {
     EXPECT_EQ(to_hex(encode_frame("me")), "000000026d65");
     EXPECT_EQ(to_hex(encode_frame("")), "00000000");
 }
 
-TEST(Frame, AResponseHasTagsInItsHeaderWhenFlexible) {
+TEST(Frame, a_response_has_tags_in_its_header_when_flexible) {
     const HeartbeatResponse response{.error_code = ErrorCode::kUnknownMemberId};
     EXPECT_EQ(to_hex(encode_response(7, 0, response)),
               "00000006"
@@ -62,7 +62,7 @@ TEST(Frame, AResponseHasTagsInItsHeaderWhenFlexible) {
               "00");
 }
 
-TEST(Frame, TheHeaderOfTheAnswerToApiVersionsNeverGrew) {
+TEST(Frame, the_header_of_the_answer_to_api_versions_never_grew) {
     const std::vector<std::byte> frame = encode_response(7, 3, ApiVersionsResponse());
     EXPECT_EQ(to_hex(frame),
               "0000000c"
@@ -76,7 +76,7 @@ TEST(Frame, TheHeaderOfTheAnswerToApiVersionsNeverGrew) {
     EXPECT_EQ(reader.position(), 4u);
 }
 
-TEST(Frame, HeadersAreReadAgain) {
+TEST(Frame, headers_are_read_again) {
     for (const std::int16_t version : {std::int16_t{0}, std::int16_t{4}}) {
         RequestHeader header = header_of(ApiKey::kHeartbeat, version);
         if (version == 4) header.client_id.reset();
@@ -88,7 +88,7 @@ TEST(Frame, HeadersAreReadAgain) {
     }
 }
 
-TEST(Frame, ControlledShutdownOnceHadNoClientName) {
+TEST(Frame, controlled_shutdown_once_had_no_client_name) {
     Reader reader(Bytes(hex("0007 0000 00000001 000000ff")));
     const auto header = decode_request_header(reader);
     ASSERT_TRUE(header);
@@ -96,7 +96,7 @@ TEST(Frame, ControlledShutdownOnceHadNoClientName) {
     EXPECT_EQ(reader.int32(), 255);
 }
 
-TEST(Frame, AVersionThatDoesNotExistStillHasAHeader) {
+TEST(Frame, a_version_that_does_not_exist_still_has_a_header) {
     for (const std::string_view text : {"0012 0063 00000001 0000 00", "0012 ffff 00000001 0000"}) {
         Reader reader{Bytes(hex(text))};
         const auto header = decode_request_header(reader);
@@ -105,7 +105,7 @@ TEST(Frame, AVersionThatDoesNotExistStillHasAHeader) {
     }
 }
 
-TEST(Frame, WhatIsNoRequestIsRefused) {
+TEST(Frame, what_is_no_request_is_refused) {
     const auto error = [](std::string_view text) {
         Reader reader{Bytes(hex(text))};
         const auto header = decode_request_header(reader);
@@ -118,7 +118,7 @@ TEST(Frame, WhatIsNoRequestIsRefused) {
     EXPECT_EQ(error(""), "truncated at byte 0");
 }
 
-TEST(Frame, APeekTellsWhatARequestIs) {
+TEST(Frame, a_peek_tells_what_a_request_is) {
     const auto frame = encode_request(header_of(ApiKey::kVote, 1), VoteRequest());
     EXPECT_EQ(peek_request(frame), (RequestPeek{ApiKey::kVote, 1, 7}));
     EXPECT_EQ(peek_request(std::span(frame).first(11)), std::nullopt);
@@ -127,7 +127,7 @@ TEST(Frame, APeekTellsWhatARequestIs) {
     EXPECT_EQ(peek_correlation_id(hex("00000004 000001")), std::nullopt);
 }
 
-TEST(FrameDeathTest, AHeaderOfAnotherMessageIsABug) {
+TEST(FrameDeathTest, a_header_of_another_message_is_a_bug) {
     EXPECT_DEATH(encode_request(header_of(ApiKey::kVote, 0), HeartbeatRequest()),
                  "a header names its message");
 }

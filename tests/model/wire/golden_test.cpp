@@ -50,11 +50,11 @@ void expect_same_bytes(AnyMessage::Kind kind, const Pair& pair, const Bytes& bod
     EXPECT_TRUE(recoded->is_same) << pair.name;
 }
 
-TEST(Golden, ThereIsEveryPair) {
+TEST(Golden, there_is_every_pair) {
     EXPECT_EQ(golden_pairs().size(), 151u);
 }
 
-TEST(Golden, WhatClientsSentIsDecodedAndEncodedToTheSameBytes) {
+TEST(Golden, what_clients_sent_is_decoded_and_encoded_to_the_same_bytes) {
     for (const Pair& pair : golden_pairs()) {
         Reader reader(pair.request);
         const auto header = decode_request_header(reader);
@@ -71,7 +71,7 @@ TEST(Golden, WhatClientsSentIsDecodedAndEncodedToTheSameBytes) {
     }
 }
 
-TEST(Golden, WhatClientsAcceptedIsDecodedAndEncodedToTheSameBytes) {
+TEST(Golden, what_clients_accepted_is_decoded_and_encoded_to_the_same_bytes) {
     for (const Pair& pair : golden_pairs()) {
         const auto key = static_cast<ApiKey>(pair.key);
         Reader reader(pair.response);

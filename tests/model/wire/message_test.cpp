@@ -19,11 +19,11 @@ namespace {
 
 using What = DecodeError::What;
 
-TEST(Message, TheSchemaHasAllOfKafka) {
+TEST(Message, the_schema_has_all_of_kafka) {
     EXPECT_EQ(all_messages().size(), 273u);
 }
 
-TEST(Message, MembersBeginWithKafkasDefaults) {
+TEST(Message, members_begin_with_kafkas_defaults) {
     const FetchRequest request;
     EXPECT_EQ(request.max_bytes, 2147483647);
     EXPECT_EQ(request.session_epoch, -1);
@@ -35,7 +35,7 @@ TEST(Message, MembersBeginWithKafkasDefaults) {
     EXPECT_TRUE(MetadataRequest().allow_auto_topic_creation);
 }
 
-TEST(Message, IsWrittenAsItsVersionHasIt) {
+TEST(Message, is_written_as_its_version_has_it) {
     const ProduceRequest request{
         .acks = -1,
         .timeout_ms = 1000,
@@ -81,7 +81,7 @@ TEST(Message, IsWrittenAsItsVersionHasIt) {
               "00");
 }
 
-TEST(Message, TaggedFieldsAreWrittenInOrderUnlessTheyHaveTheirDefault) {
+TEST(Message, tagged_fields_are_written_in_order_unless_they_have_their_default) {
     PartitionChangeRecord record{.partition_id = 1, .topic_id = Uuid(0, 5)};
     const std::string fixed =
         "00000001"
@@ -102,14 +102,14 @@ TEST(Message, TaggedFieldsAreWrittenInOrderUnlessTheyHaveTheirDefault) {
         << "version 0 has no eligible leaders";
 }
 
-TEST(Message, FieldsThatTheVersionLacksKeepTheirDefaultWhenRead) {
+TEST(Message, fields_that_the_version_lacks_keep_their_default_when_read) {
     PartitionRecord record{.partition_id = 4, .directories = {Uuid(1, 1)}};
     const auto again = decode_whole<PartitionRecord>(Bytes(encode_whole(record, 0)), 0);
     record.directories.clear();
     EXPECT_EQ(again, record);
 }
 
-TEST(Message, UnknownTaggedFieldsAreSkipped) {
+TEST(Message, unknown_tagged_fields_are_skipped) {
     const VoteRequest request{.cluster_id = "c"};
     std::vector<std::byte> bytes = encode_whole(request, 2);
     bytes.pop_back();  // The end of the message: no tagged fields.
@@ -118,7 +118,7 @@ TEST(Message, UnknownTaggedFieldsAreSkipped) {
     EXPECT_EQ(decode_whole<VoteRequest>(Bytes(bytes), 2), request);
 }
 
-TEST(Message, NullIsRefusedWhereTheVersionHasNone) {
+TEST(Message, null_is_refused_where_the_version_has_none) {
     const auto in_version_0 = decode_whole<MetadataRequest>(Bytes(hex("ffffffff")), 0);
     ASSERT_FALSE(in_version_0);
     EXPECT_EQ(in_version_0.error(), (DecodeError{What::kUnexpectedNull, 4}));
@@ -127,7 +127,7 @@ TEST(Message, NullIsRefusedWhereTheVersionHasNone) {
     EXPECT_EQ(in_version_1->topics, std::nullopt);
 }
 
-TEST(Message, UnknownVersionsAndTrailingBytesAreRefused) {
+TEST(Message, unknown_versions_and_trailing_bytes_are_refused) {
     const Bytes none(hex("00000000"));
     EXPECT_EQ(decode_whole<MetadataRequest>(none, 14).error().what, What::kUnsupportedVersion);
     EXPECT_EQ(decode_whole<MetadataRequest>(none, -1).error().what, What::kUnsupportedVersion);
@@ -136,7 +136,7 @@ TEST(Message, UnknownVersionsAndTrailingBytesAreRefused) {
     EXPECT_EQ(longer.error(), (DecodeError{What::kTrailingBytes, 4}));
 }
 
-TEST(MessageDeathTest, ToEncodeWhatTheVersionCannotSayIsABug) {
+TEST(MessageDeathTest, to_encode_what_the_version_cannot_say_is_a_bug) {
     MetadataRequest request;
     EXPECT_DEATH(encode_whole(request, 14), "only versions of the schema");
     request.topics = std::nullopt;
@@ -144,7 +144,7 @@ TEST(MessageDeathTest, ToEncodeWhatTheVersionCannotSayIsABug) {
     EXPECT_EQ(to_hex(encode_whole(request, 1)), "ffffffff");
 }
 
-TEST(Message, TheFirstErrorOfAResponseIsThatOfTheWholeAndThenOfItsParts) {
+TEST(Message, the_first_error_of_a_response_is_that_of_the_whole_and_then_of_its_parts) {
     FetchResponse response;
     EXPECT_EQ(first_error(response), ErrorCode::kNone);
     for (const ErrorCode code :
@@ -160,7 +160,7 @@ TEST(Message, TheFirstErrorOfAResponseIsThatOfTheWholeAndThenOfItsParts) {
     EXPECT_EQ(first_error(response), ErrorCode::kFetchSessionIdNotFound);
 }
 
-TEST(Message, ToStringIsForPeople) {
+TEST(Message, to_string_is_for_people) {
     const FetchResponse response{
         .error_code = ErrorCode::kFencedLeaderEpoch,
         .responses = {{.topic = "a\"b\n",
@@ -198,7 +198,7 @@ std::vector<std::uint8_t> choices() {
     return *rc::gen::resize(1000, rc::gen::arbitrary<std::vector<std::uint8_t>>());
 }
 
-RC_GTEST_PROP(Message, WhatIsEncodedIsDecodedAgainAndAsLongAsPromised, ()) {
+RC_GTEST_PROP(Message, what_is_encoded_is_decoded_again_and_as_long_as_promised, ()) {
     const auto [message, version] = choose();
     Filler filler(choices());
     const Recoded recoded = message.arbitrary(filler, version);
@@ -208,7 +208,7 @@ RC_GTEST_PROP(Message, WhatIsEncodedIsDecodedAgainAndAsLongAsPromised, ()) {
     RC_ASSERT(recoded.decoded_size == recoded.bytes.size());
 }
 
-RC_GTEST_PROP(Message, IsRefusedWhereverItIsCutOff, ()) {
+RC_GTEST_PROP(Message, is_refused_wherever_it_is_cut_off, ()) {
     const auto [message, version] = choose();
     Filler filler(choices());
     const Bytes whole(message.arbitrary(filler, version).bytes);
@@ -230,14 +230,14 @@ void decode_anything(const Chosen& chosen, std::vector<std::byte> bytes) {
     RC_ASSERT(recoded->promised_size == recoded->bytes.size());
 }
 
-RC_GTEST_PROP(Message, ArbitraryBytesAreDecodedOrRefused, ()) {
+RC_GTEST_PROP(Message, arbitrary_bytes_are_decoded_or_refused, ()) {
     const Chosen chosen = choose();
     const std::vector<std::uint8_t> bytes = choices();
     const auto all = std::as_bytes(std::span(bytes));
     decode_anything(chosen, {all.begin(), all.end()});
 }
 
-RC_GTEST_PROP(Message, DamagedMessagesAreDecodedOrRefused, ()) {
+RC_GTEST_PROP(Message, damaged_messages_are_decoded_or_refused, ()) {
     const Chosen chosen = choose();
     Filler filler(choices());
     std::vector<std::byte> bytes = chosen.message.arbitrary(filler, chosen.version).bytes;
@@ -248,7 +248,7 @@ RC_GTEST_PROP(Message, DamagedMessagesAreDecodedOrRefused, ()) {
     decode_anything(chosen, std::move(bytes));
 }
 
-TEST(Message, EveryVersionOfEveryMessageIsEncodedAndDecoded) {
+TEST(Message, every_version_of_every_message_is_encoded_and_decoded) {
     // RapidCheck does not select every message: this test includes all, with the same values.
     std::vector<std::uint8_t> values(4096);
     for (std::size_t at = 0; at < values.size(); ++at) {

@@ -28,13 +28,13 @@ constexpr KeyCase kHashedKeys[] = {
     {"lkjh234lh9fiuh90y23oiuhsafujhadof229phr9h19h89h8", -58897971, 5},
 };
 
-TEST(Murmur2, HashesAsTheJavaClientDoes) {
+TEST(Murmur2, hashes_as_the_java_client_does) {
     for (const KeyCase& expected : kHashedKeys) {
         EXPECT_EQ(murmur2(std::as_bytes(std::span(expected.key))), expected.hash) << expected.key;
     }
 }
 
-TEST(Murmur2, PutsAKeyInThePartitionOfTheJavaClient) {
+TEST(Murmur2, puts_a_key_in_the_partition_of_the_java_client) {
     for (const KeyCase& expected : kHashedKeys) {
         const auto key = std::as_bytes(std::span(expected.key));
         EXPECT_EQ(partition_of_key(key, 12), expected.partition_of_12) << expected.key;

@@ -24,7 +24,7 @@ std::string failure(std::string_view text, Read read) {
     return reader.ok() ? "none" : to_string(reader.error());
 }
 
-TEST(Reader, ReadsFixedIntegersMostSignificantByteFirst) {
+TEST(Reader, reads_fixed_integers_most_significant_byte_first) {
     Reader reader = reading("80 0102 fffffffe 0102030405060708 ffff 01 00 02");
     EXPECT_EQ(reader.int8(), -128);
     EXPECT_EQ(reader.int16(), 0x0102);
@@ -38,14 +38,14 @@ TEST(Reader, ReadsFixedIntegersMostSignificantByteFirst) {
     EXPECT_TRUE(reader.ok());
 }
 
-TEST(Reader, ReadsUuidsAndFloats) {
+TEST(Reader, reads_uuids_and_floats) {
     Reader reader = reading("00000000000000010000000000000002 3ff8000000000000");
     EXPECT_EQ(reader.uuid(), Uuid(1, 2));
     EXPECT_EQ(reader.float64(), 1.5);
     EXPECT_TRUE(reader.ok());
 }
 
-TEST(Reader, ReadsVarintsUpToTheLimitsOfTheirTypes) {
+TEST(Reader, reads_varints_up_to_the_limits_of_their_types) {
     Reader reader = reading("00 7f 8001 ffffffff0f ffffffffffffffffff01");
     EXPECT_EQ(reader.uvarint(), 0u);
     EXPECT_EQ(reader.uvarint(), 127u);
@@ -62,7 +62,7 @@ TEST(Reader, ReadsVarintsUpToTheLimitsOfTheirTypes) {
     EXPECT_EQ(failure("ffffffffffffffffff02", uvarlong), "bad varint at byte 9");
 }
 
-TEST(Reader, ReadsZigzagNumbers) {
+TEST(Reader, reads_zigzag_numbers) {
     Reader reader = reading("00 01 02 03 ffffffff0f feffffff0f ffffffffffffffffff01");
     EXPECT_EQ(reader.varint(), 0);
     EXPECT_EQ(reader.varint(), -1);
@@ -73,7 +73,7 @@ TEST(Reader, ReadsZigzagNumbers) {
     EXPECT_EQ(reader.varlong(), std::numeric_limits<std::int64_t>::min());
 }
 
-TEST(Reader, ReadsStringsOfBothFormats) {
+TEST(Reader, reads_strings_of_both_formats) {
     Reader reader = reading("0002 6869  ffff  03 6869  00  0000  01");
     EXPECT_EQ(reader.string(Format::kPlain), "hi");
     EXPECT_EQ(reader.nullable_string(Format::kPlain), std::nullopt);
@@ -84,7 +84,7 @@ TEST(Reader, ReadsStringsOfBothFormats) {
     EXPECT_TRUE(reader.ok());
 }
 
-TEST(Reader, RefusesStringsThatCannotBe) {
+TEST(Reader, refuses_strings_that_cannot_be) {
     const auto plain = [](Reader& bytes) { bytes.string(Format::kPlain); };
     const auto flexible = [](Reader& bytes) { bytes.string(Format::kFlexible); };
     EXPECT_EQ(failure("ffff", plain), "unexpected null at byte 2");
@@ -95,7 +95,7 @@ TEST(Reader, RefusesStringsThatCannotBe) {
     EXPECT_EQ(failure("808002", flexible), "truncated at byte 3") << "32767 may be";
 }
 
-TEST(Reader, BytesShareTheBuffer) {
+TEST(Reader, bytes_share_the_buffer) {
     const Bytes frame(hex("00000002 0102 03 0304 ffffffff 00 01"));
     Reader reader(frame);
     EXPECT_EQ(reader.bytes(Format::kPlain).data(), frame.data() + 4);
@@ -108,7 +108,7 @@ TEST(Reader, BytesShareTheBuffer) {
               "bad length at byte 4");
 }
 
-TEST(Reader, RefusesArraysThatTheRestCannotHold) {
+TEST(Reader, refuses_arrays_that_the_rest_cannot_hold) {
     Reader reader = reading("00000002 0001 0002");
     EXPECT_EQ(reader.array_size(Format::kPlain, 2), 2u);
     EXPECT_TRUE(reader.ok());
@@ -122,7 +122,7 @@ TEST(Reader, RefusesArraysThatTheRestCannotHold) {
     EXPECT_EQ(failure("80000000 0001 0002", of_shorts), "bad length at byte 4");
 }
 
-TEST(Reader, TheFirstErrorSticks) {
+TEST(Reader, the_first_error_sticks) {
     Reader reader = reading("01 02 03");
     EXPECT_EQ(reader.int8(), 1);
     EXPECT_EQ(reader.int32(), 0);
@@ -134,7 +134,7 @@ TEST(Reader, TheFirstErrorSticks) {
     EXPECT_EQ(reader.rest(), Bytes());
 }
 
-TEST(Reader, ANullableStructIsMarked) {
+TEST(Reader, a_nullable_struct_is_marked) {
     Reader reader = reading("01 ff");
     EXPECT_TRUE(reader.presence());
     EXPECT_FALSE(reader.presence());
@@ -142,7 +142,7 @@ TEST(Reader, ANullableStructIsMarked) {
     EXPECT_EQ(failure("00", [](Reader& bytes) { bytes.presence(); }), "bad length at byte 1");
 }
 
-TEST(TaggedFields, AreWalkedOver) {
+TEST(TaggedFields, are_walked_over) {
     // Tag 0 with an int32, and the unknown tag 1000 with two bytes.
     Reader reader = reading("02 00 04 00000007 e807 02 abcd  05");
     std::int32_t known = 0;
@@ -161,7 +161,7 @@ TEST(TaggedFields, AreWalkedOver) {
     EXPECT_TRUE(reader.ok());
 }
 
-TEST(TaggedFields, MustBeAsLongAsTheySay) {
+TEST(TaggedFields, must_be_as_long_as_they_say) {
     const auto read_int32 = [](Reader& reader) {
         for (TaggedFields fields(reader); fields.next();) reader.int32();
     };

@@ -12,7 +12,7 @@ std::int64_t max_timestamp(const std::vector<Record>& records) {
     return std::ranges::max_element(records, {}, &Record::timestamp_ms)->timestamp_ms;
 }
 
-RC_GTEST_PROP(RecordBatchBuilder, WritesWhatTheViewReads, ()) {
+RC_GTEST_PROP(RecordBatchBuilder, writes_what_the_view_reads, ()) {
     const auto draft = drawn_batch();
     const auto bytes = built(draft);
     const auto batch = first_batch(bytes);
@@ -33,7 +33,7 @@ RC_GTEST_PROP(RecordBatchBuilder, WritesWhatTheViewReads, ()) {
     RC_ASSERT(first_batch(owner.span())->records_sharing(owner) == draft.records);
 }
 
-RC_GTEST_PROP(RecordBatchBuilder, CopiesRecordsThatLeaveGaps, ()) {
+RC_GTEST_PROP(RecordBatchBuilder, copies_records_that_leave_gaps, ()) {
     auto draft = drawn_batch();
     const auto bytes = built(draft);
     auto options = draft.options;
@@ -54,7 +54,7 @@ RC_GTEST_PROP(RecordBatchBuilder, CopiesRecordsThatLeaveGaps, ()) {
     RC_ASSERT(batch->next_offset() == next(draft.records.back().offset));
 }
 
-RC_GTEST_PROP(RecordBatchBuilder, KnowsItsSizeAhead, ()) {
+RC_GTEST_PROP(RecordBatchBuilder, knows_its_size_ahead, ()) {
     auto draft = drawn_batch();
     draft.options.compression = Compression::kNone;
     RecordBatchBuilder builder(draft.options);
@@ -70,7 +70,7 @@ RC_GTEST_PROP(RecordBatchBuilder, KnowsItsSizeAhead, ()) {
     RC_ASSERT(builder.build().size() == expected);
 }
 
-TEST(RecordBatchBuilder, LearnsItsProducerLate) {
+TEST(RecordBatchBuilder, learns_its_producer_late) {
     RecordBatchBuilder builder(BatchOptions{});
     EXPECT_TRUE(builder.empty());
     builder.append(1, {}, bytes_of("v"));
@@ -84,7 +84,7 @@ TEST(RecordBatchBuilder, LearnsItsProducerLate) {
     EXPECT_TRUE(check_crc(*first_batch(bytes)));
 }
 
-TEST(RecordBatchBuilder, WritesTheTimeOfTheAppendForAllRecords) {
+TEST(RecordBatchBuilder, writes_the_time_of_the_append_for_all_records) {
     RecordBatchBuilder builder({.log_append_time_ms = 500});
     builder.append(1, {}, bytes_of("a"));
     builder.append(2, {}, bytes_of("b"));
@@ -97,7 +97,7 @@ TEST(RecordBatchBuilder, WritesTheTimeOfTheAppendForAllRecords) {
     for (const Record& record : *records) EXPECT_EQ(record.timestamp_ms, 500);
 }
 
-TEST(RecordBatchBuilderDeathTest, DoesNotBuildAnEmptyBatch) {
+TEST(RecordBatchBuilderDeathTest, does_not_build_an_empty_batch) {
     RecordBatchBuilder builder(BatchOptions{});
     EXPECT_DEATH(builder.build(), "a batch has a record");
 }

@@ -6,7 +6,7 @@
 namespace assize::model::wire {
 namespace {
 
-RC_GTEST_PROP(RecordBatchStamp, OfOffsetAndEpochLeavesTheChecksum, ()) {
+RC_GTEST_PROP(RecordBatchStamp, of_offset_and_epoch_leaves_the_checksum, ()) {
     auto draft = drawn_batch();
     auto bytes = built(draft);
     const auto crc = first_batch(bytes)->crc();
@@ -22,7 +22,7 @@ RC_GTEST_PROP(RecordBatchStamp, OfOffsetAndEpochLeavesTheChecksum, ()) {
     RC_ASSERT(built(draft) == bytes);
 }
 
-RC_GTEST_PROP(RecordBatchStamp, OfTheAppendTimeIsWhatTheBuilderWrites, ()) {
+RC_GTEST_PROP(RecordBatchStamp, of_the_append_time_is_what_the_builder_writes, ()) {
     auto draft = drawn_batch();
     auto bytes = built(draft);
     const auto created = bytes;
@@ -36,7 +36,7 @@ RC_GTEST_PROP(RecordBatchStamp, OfTheAppendTimeIsWhatTheBuilderWrites, ()) {
     RC_ASSERT(bytes == created);
 }
 
-TEST(RecordBatchStamp, OfAnotherProducerKeepsTheRecords) {
+TEST(RecordBatchStamp, of_another_producer_keeps_the_records) {
     RecordBatchBuilder builder({.compression = Compression::kLz4});
     builder.append(5, bytes_of("k"), bytes_of("v"));
     auto bytes = builder.build();

@@ -45,13 +45,13 @@ BatchError error_of_view(std::span<const std::byte> bytes) {
     return batch ? BatchError::kBadCrc : batch.error();
 }
 
-TEST(RecordBatchView, IsWhatTheBuilderWrites) {
+TEST(RecordBatchView, is_what_the_builder_writes) {
     const BatchOptions options{
         .base_offset = Offset(7), .leader_epoch = LeaderEpoch(3), .producer = kGoldenProducer};
     EXPECT_EQ(to_hex(built(options, kGoldenRecords)), to_hex(from_hex(kGolden)));
 }
 
-TEST(RecordBatchView, ReadsTheHeader) {
+TEST(RecordBatchView, reads_the_header) {
     const auto bytes = from_hex(kGolden);
     const auto batch = first_batch(bytes);
     ASSERT_TRUE(batch) << to_string(batch.error());
@@ -74,7 +74,7 @@ TEST(RecordBatchView, ReadsTheHeader) {
     EXPECT_EQ(batch->last_sequence(), Sequence(9));
 }
 
-TEST(RecordBatchView, OwnsItsRecordsWhenAsked) {
+TEST(RecordBatchView, owns_its_records_when_asked) {
     const Bytes bytes(from_hex(kGolden));
     const auto batch = first_batch(bytes.span());
     ASSERT_TRUE(batch);
@@ -84,7 +84,7 @@ TEST(RecordBatchView, OwnsItsRecordsWhenAsked) {
     EXPECT_EQ(shared->front().value->data(), bytes.data() + 61 + 7);
 }
 
-TEST(RecordBatchView, SaysNoneWhereKafkaSaysMinusOne) {
+TEST(RecordBatchView, says_none_where_kafka_says_minus_one) {
     const auto bytes = built(BatchOptions{}, kGoldenRecords);
     const auto batch = first_batch(bytes);
     ASSERT_TRUE(batch);
@@ -95,7 +95,7 @@ TEST(RecordBatchView, SaysNoneWhereKafkaSaysMinusOne) {
     EXPECT_EQ(batch->last_sequence(), std::nullopt);
 }
 
-TEST(RecordBatchView, WrapsSequencesToZero) {
+TEST(RecordBatchView, wraps_sequences_to_zero) {
     BatchOptions options;
     options.producer = kGoldenProducer;
     options.producer->base_sequence = Sequence(2147483647);
@@ -103,14 +103,14 @@ TEST(RecordBatchView, WrapsSequencesToZero) {
     EXPECT_EQ(first_batch(bytes)->last_sequence(), Sequence(0));
 }
 
-TEST(RecordBatchView, RefusesEveryTruncation) {
+TEST(RecordBatchView, refuses_every_truncation) {
     const auto bytes = from_hex(kGolden);
     for (std::size_t size = 0; size < bytes.size(); ++size) {
         EXPECT_EQ(error_of_view(std::span(bytes).first(size)), BatchError::kPartial) << size;
     }
 }
 
-TEST(RecordBatchView, RefusesAHeaderThatCannotBe) {
+TEST(RecordBatchView, refuses_a_header_that_cannot_be) {
     struct Case {
         std::size_t at;
         std::string_view bytes;
@@ -134,7 +134,7 @@ TEST(RecordBatchView, RefusesAHeaderThatCannotBe) {
     }
 }
 
-TEST(RecordBatchView, SurvivesOffsetsAtTheEndOfAllNumbers) {
+TEST(RecordBatchView, survives_offsets_at_the_end_of_all_numbers) {
     auto bytes = from_hex(kGolden);
     set_base_offset(bytes, Offset(std::numeric_limits<std::int64_t>::max()));
     const auto batch = first_batch(bytes);
@@ -143,7 +143,7 @@ TEST(RecordBatchView, SurvivesOffsetsAtTheEndOfAllNumbers) {
     EXPECT_TRUE(batch->records());
 }
 
-RC_GTEST_PROP(RecordBatchView, IsRefusedOrEqualWhenABitFlips, ()) {
+RC_GTEST_PROP(RecordBatchView, is_refused_or_equal_when_a_bit_flips, ()) {
     const auto draft = drawn_batch();
     const auto bytes = built(draft);
     auto damaged = bytes;
@@ -159,7 +159,7 @@ RC_GTEST_PROP(RecordBatchView, IsRefusedOrEqualWhenABitFlips, ()) {
     if (batch) static_cast<void>(batch->records());
 }
 
-RC_GTEST_PROP(RecordBatchView, SurvivesAnyBytes, ()) {
+RC_GTEST_PROP(RecordBatchView, survives_any_bytes, ()) {
     auto bytes = *any_bytes();
     if (bytes.size() > layout::kMagic) bytes[layout::kMagic] = std::byte{2};
     const auto batch = first_batch(bytes);

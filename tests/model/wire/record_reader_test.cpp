@@ -32,7 +32,7 @@ std::optional<BatchError> error_of(std::span<const std::byte> bytes) {
     return read ? std::nullopt : std::optional(read.error());
 }
 
-TEST(RecordReader, RefusesRecordsThatCannotBe) {
+TEST(RecordReader, refuses_records_that_cannot_be) {
     struct Case {
         std::string_view what;
         std::string_view records;
@@ -65,7 +65,7 @@ TEST(RecordReader, RefusesRecordsThatCannotBe) {
     }
 }
 
-TEST(RecordReader, BeginsAgain) {
+TEST(RecordReader, begins_again) {
     const auto bytes = batch_of("0c 00 00 00 01 01 00 0c 00 00 02 01 01 00", 2, 1);
     auto reader = RecordReader::open(*first_batch(bytes));
     ASSERT_TRUE(reader);
@@ -77,7 +77,7 @@ TEST(RecordReader, BeginsAgain) {
     }
 }
 
-TEST(RecordReader, RefusesACountThatTheBytesCannotHold) {
+TEST(RecordReader, refuses_a_count_that_the_bytes_cannot_hold) {
     EXPECT_EQ(error_of(batch_of("0c 00 00 00 01 01 00", 2'000'000'000, 2'000'000'000)),
               BatchError::kBadCount);
     // It could hold two, but there is one.
@@ -85,12 +85,12 @@ TEST(RecordReader, RefusesACountThatTheBytesCannotHold) {
               BatchError::kBadCount);
 }
 
-TEST(RecordReader, ReadsABatchThatCompactionEmptied) {
+TEST(RecordReader, reads_a_batch_that_compaction_emptied) {
     EXPECT_EQ(error_of(batch_of("", 0, 5)), std::nullopt);
     EXPECT_EQ(error_of(batch_of("00", 0, 5)), BatchError::kBadCount);
 }
 
-TEST(RecordReader, PointsIntoAnUnpackedBatch) {
+TEST(RecordReader, points_into_an_unpacked_batch) {
     RecordBatchBuilder builder(BatchOptions{});
     builder.append(0, bytes_of("key"), bytes_of("value"));
     const auto bytes = builder.build();
@@ -103,7 +103,7 @@ TEST(RecordReader, PointsIntoAnUnpackedBatch) {
     EXPECT_FALSE(reader->error());
 }
 
-TEST(RecordReader, StaysGoodWhenItMoves) {
+TEST(RecordReader, stays_good_when_it_moves) {
     RecordBatchBuilder builder({.compression = Compression::kZstd});
     builder.append(0, bytes_of("key"), bytes_of("value"));
     const auto bytes = builder.build();
@@ -115,7 +115,7 @@ TEST(RecordReader, StaysGoodWhenItMoves) {
     EXPECT_EQ(Bytes::copy_of(*record->value).text(), "value");
 }
 
-TEST(RecordReader, ReadsHeadersWhenAsked) {
+TEST(RecordReader, reads_headers_when_asked) {
     const std::vector<RecordHeader> headers = {{.key = "a", .value = Bytes::copy_of("1")},
                                                {.key = "", .value = {}},
                                                {.key = "a", .value = Bytes::copy_of("")}};
@@ -135,7 +135,7 @@ TEST(RecordReader, ReadsHeadersWhenAsked) {
     EXPECT_EQ(read, headers);
 }
 
-TEST(RecordReader, RefusesABomb) {
+TEST(RecordReader, refuses_a_bomb) {
     const std::vector<std::byte> zeros(1'000'000);
     for (const Compression codec : kEveryCompression) {
         if (codec == Compression::kNone) continue;
@@ -149,7 +149,7 @@ TEST(RecordReader, RefusesABomb) {
     }
 }
 
-TEST(RecordReader, RefusesWhatTheCodecCannotUnpack) {
+TEST(RecordReader, refuses_what_the_codec_cannot_unpack) {
     auto bytes = batch_of("0c 00 00 00 01 01 00", 1, 0);
     for (const Compression codec : kEveryCompression) {
         if (codec == Compression::kNone) continue;
@@ -158,7 +158,7 @@ TEST(RecordReader, RefusesWhatTheCodecCannotUnpack) {
     }
 }
 
-RC_GTEST_PROP(RecordReader, ReadsNothingButWhatWasWritten, ()) {
+RC_GTEST_PROP(RecordReader, reads_nothing_but_what_was_written, ()) {
     const auto draft = drawn_batch();
     const auto bytes = built(draft);
     std::size_t index = 0;

@@ -13,7 +13,7 @@ struct ByTopic {
     std::vector<int> partitions = {};
 };
 
-TEST(TopicEntry, IsAppendedWhenTheTopicChanges) {
+TEST(TopicEntry, is_appended_when_the_topic_changes) {
     std::vector<ByTopic> topics;
     topic_in(topics, "a", &ByTopic::name).partitions.push_back(0);
     topic_in(topics, "a", &ByTopic::name).partitions.push_back(1);

@@ -18,7 +18,7 @@ std::string written(Write write) {
     return to_hex(writer.take());
 }
 
-TEST(Writer, WritesFixedIntegersMostSignificantByteFirst) {
+TEST(Writer, writes_fixed_integers_most_significant_byte_first) {
     EXPECT_EQ(written([](Writer& writer) {
                   writer.int8(-128);
                   writer.int16(0x0102);
@@ -33,7 +33,7 @@ TEST(Writer, WritesFixedIntegersMostSignificantByteFirst) {
               "00000000000000010000000000000002");
 }
 
-TEST(Writer, WritesVarints) {
+TEST(Writer, writes_varints) {
     const auto uvarint = [](std::uint64_t value) {
         return written([value](Writer& writer) { writer.uvarint(value); });
     };
@@ -52,7 +52,7 @@ TEST(Writer, WritesVarints) {
     EXPECT_EQ(varint(std::numeric_limits<std::int32_t>::min()), "ffffffff0f");
 }
 
-TEST(Writer, WritesStringsBytesAndArraysOfBothFormats) {
+TEST(Writer, writes_strings_bytes_and_arrays_of_both_formats) {
     const auto all = [](Format format) {
         return written([format](Writer& writer) {
             writer.string(format, "hi");
@@ -88,7 +88,7 @@ TEST(Writer, WritesStringsBytesAndArraysOfBothFormats) {
               "ff");
 }
 
-TEST(Writer, GrowsAsNeededAndGivesOnlyWhatWasWritten) {
+TEST(Writer, grows_as_needed_and_gives_only_what_was_written) {
     Writer writer(2);
     writer.int16(1);
     writer.int32(2);
@@ -101,13 +101,13 @@ TEST(Writer, GrowsAsNeededAndGivesOnlyWhatWasWritten) {
     EXPECT_EQ(to_hex(roomy.take()), "01");
 }
 
-TEST(WriterDeathTest, ALongerStringThanKafkaHasIsABug) {
+TEST(WriterDeathTest, a_longer_string_than_kafka_has_is_a_bug) {
     Writer writer;
     writer.string(Format::kFlexible, std::string(32767, 'x'));
     EXPECT_DEATH(writer.string(Format::kFlexible, std::string(32768, 'x')), "no longer strings");
 }
 
-RC_GTEST_PROP(Writer, WhatItWritesIsReadAgainAndAsLongAsSaid,
+RC_GTEST_PROP(Writer, what_it_writes_is_read_again_and_as_long_as_said,
               (std::int64_t wide, std::int32_t number, std::uint32_t natural,
                const std::string& text)) {
     for (const Format format : {Format::kPlain, Format::kFlexible}) {

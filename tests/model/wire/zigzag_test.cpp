@@ -15,7 +15,7 @@ std::string written(std::int64_t value) {
     return to_hex({buffer.data(), end});
 }
 
-TEST(Zigzag, WritesKafkasBytes) {
+TEST(Zigzag, writes_kafkas_bytes) {
     EXPECT_EQ(written(0), "00");
     EXPECT_EQ(written(-1), "01");
     EXPECT_EQ(written(1), "02");
@@ -27,7 +27,7 @@ TEST(Zigzag, WritesKafkasBytes) {
     EXPECT_EQ(written(std::numeric_limits<std::int64_t>::min()), "ffffffffffffffffff01");
 }
 
-RC_GTEST_PROP(Zigzag, ReadsWhatItWrote, (std::int64_t wide, std::int32_t narrow)) {
+RC_GTEST_PROP(Zigzag, reads_what_it_wrote, (std::int64_t wide, std::int32_t narrow)) {
     std::array<std::byte, 20> buffer;
     const auto* end = put_zigzag(put_zigzag(buffer.data(), wide), narrow);
     ZigzagReader in(buffer.data(), end);
@@ -40,7 +40,7 @@ RC_GTEST_PROP(Zigzag, ReadsWhatItWrote, (std::int64_t wide, std::int32_t narrow)
     RC_ASSERT(in.remaining() == 0U);
 }
 
-TEST(Zigzag, RefusesMoreThanItsBits) {
+TEST(Zigzag, refuses_more_than_its_bits) {
     for (const auto* hex : {"", "80", "ffffffffffffffffff", "ffffffffffffffffff02",
                             "80808080808080808080"
                             "01"}) {

@@ -11,7 +11,7 @@ using metadata::to_broker_ids;
 
 const sim::WallInstant kNow = sim::WallInstant::at(sim::Duration::seconds(7));
 
-TEST(ZnodeData, BrokerIsWrittenAsKafkaWritesIt) {
+TEST(ZnodeData, broker_is_written_as_kafka_writes_it) {
     BrokerInfo broker{.endpoints = {{.name = "PLAINTEXT", .host = "h", .port = 9092}}};
     EXPECT_EQ(encode_broker(broker, kNow),
               R"({"features":{},"listener_security_protocol_map":{"PLAINTEXT":"PLAINTEXT"},)"
@@ -21,7 +21,7 @@ TEST(ZnodeData, BrokerIsWrittenAsKafkaWritesIt) {
     EXPECT_EQ(decode_broker(encode_broker(broker, kNow)), broker);
 }
 
-TEST(ZnodeData, StateIsWrittenAsKafkaWritesItAndTakesItsPartitionEpochFromTheZnode) {
+TEST(ZnodeData, state_is_written_as_kafka_writes_it_and_takes_its_partition_epoch_from_the_znode) {
     LeaderAndIsr state{.leader = BrokerId(1), .isr = to_broker_ids({1, 2}), .controller_epoch = 1};
     EXPECT_EQ(encode_state(state),
               R"({"controller_epoch":1,"leader":1,"version":1,"leader_epoch":0,"isr":[1,2]})");
@@ -31,7 +31,7 @@ TEST(ZnodeData, StateIsWrittenAsKafkaWritesItAndTakesItsPartitionEpochFromTheZno
     EXPECT_EQ(decode_state(encode_state(state), 4), state);
 }
 
-TEST(ZnodeData, TopicListsOnlyTheMovingPartitionsUnderAddingAndRemoving) {
+TEST(ZnodeData, topic_lists_only_the_moving_partitions_under_adding_and_removing) {
     const ReplicaAssignment resting{.replicas = to_broker_ids({1, 2})};
     const TopicAssignment topic{
         .id = Uuid(1, 2), .partitions = {resting, resting.reassigned_to(to_broker_ids({2, 3}))}};
@@ -41,19 +41,19 @@ TEST(ZnodeData, TopicListsOnlyTheMovingPartitionsUnderAddingAndRemoving) {
     EXPECT_EQ(decode_topic(encode_topic(topic)), topic);
 }
 
-TEST(ZnodeData, TopicOfAnOldToolHasNoId) {
+TEST(ZnodeData, topic_of_an_old_tool_has_no_id) {
     EXPECT_EQ(decode_topic(R"({"version":1,"partitions":{"0":[2]}})"),
               (TopicAssignment{.partitions = {{.replicas = {BrokerId(2)}}}}));
 }
 
-TEST(ZnodeData, TopicWithAGapOrAnInvalidListOfReplicasIsDamaged) {
+TEST(ZnodeData, topic_with_a_gap_or_an_invalid_list_of_replicas_is_damaged) {
     for (const char* partitions : {R"({"1":[1]})", R"({"0":[]})", R"({"0":[1,1]})", R"({"0":[-1]})",
                                    R"({"0":["1"]})", R"({"0":[4294967297]})", "[[1]]"})
         EXPECT_FALSE(decode_topic(R"({"partitions":)" + std::string(partitions) + "}"))
             << partitions;
 }
 
-TEST(ZnodeData, OtherZnodesDecodeToWhatWasEncoded) {
+TEST(ZnodeData, other_znodes_decode_to_what_was_encoded) {
     EXPECT_EQ(decode_controller(encode_controller(BrokerId(3), kNow)), BrokerId(3));
     EXPECT_EQ(decode_cluster_id(encode_cluster_id("abc")), "abc");
     EXPECT_EQ(decode_log_dir_event(encode_log_dir_event(BrokerId(2))), BrokerId(2));
@@ -67,7 +67,7 @@ TEST(ZnodeData, OtherZnodesDecodeToWhatWasEncoded) {
     EXPECT_EQ(decode_producer_id_block(encode_producer_id_block(block)), block);
 }
 
-TEST(ZnodeData, DataOfTheWrongShapeDecodesToNothing) {
+TEST(ZnodeData, data_of_the_wrong_shape_decodes_to_nothing) {
     for (const Data& data :
          {Data(), Data(""), Data("{"), Data("[]"), Data("null"), Data("\xff"), Data("{}"),
           Data(std::string(20'000, '[')),
@@ -81,7 +81,7 @@ TEST(ZnodeData, DataOfTheWrongShapeDecodesToNothing) {
     }
 }
 
-TEST(ReplicaAssignment, NewTargetOfAMoveStartsFromTheOriginalReplicas) {
+TEST(ReplicaAssignment, new_target_of_a_move_starts_from_the_original_replicas) {
     const ReplicaAssignment resting{.replicas = to_broker_ids({1, 2})};
     const ReplicaAssignment moving = resting.reassigned_to(to_broker_ids({3, 4}));
     EXPECT_EQ(moving.replicas, to_broker_ids({3, 4, 1, 2}));

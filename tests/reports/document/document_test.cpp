@@ -38,7 +38,7 @@ void expect_page_width(const std::string& text) {
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
 }
 
-TEST(Document, TextAlignsColumnsAndLabels) {
+TEST(Document, text_aligns_columns_and_labels) {
     EXPECT_EQ(to_text(document_with_all_blocks()), R"(FAILED: 2 runs lost records
 The exit code is 1.
 
@@ -53,7 +53,7 @@ Reproduce:  assize run a
 )");
 }
 
-TEST(Document, TextHasDetailsAndColorsOnlyOnRequest) {
+TEST(Document, text_has_details_and_colors_only_on_request) {
     const Document document = document_with_all_blocks();
     EXPECT_WRITTEN(to_text(document, {.level = Document::Level::kDetail}), "Seeds\n    1\n    2\n");
     const std::string colored = to_text(document, {.color = Color::kYes});
@@ -61,7 +61,7 @@ TEST(Document, TextHasDetailsAndColorsOnlyOnRequest) {
     EXPECT_WRITTEN(colored, "  crash      7  \x1b[1;31mfailed\x1b[0m\n");
 }
 
-TEST(Document, TextWrapsParagraphsAndLastCellsButNeverCode) {
+TEST(Document, text_wraps_paragraphs_and_last_cells_but_never_code) {
     std::string words = "word";
     for (int i = 0; i < 40; ++i) words += " word";
     Document document(Tone::kGood, "PASSED", words);
@@ -73,7 +73,7 @@ TEST(Document, TextWrapsParagraphsAndLastCellsButNeverCode) {
     EXPECT_WRITTEN(to_text(document), "Run:  " + words + "\n");
 }
 
-TEST(Document, AWideTableGetsTwoLinesOfHeadingsAndThenNarrowGaps) {
+TEST(Document, a_wide_table_gets_two_lines_of_headings_and_then_narrow_gaps) {
     const auto text_of = [](std::size_t columns) {
         Document document(Tone::kGood, "", "");
         document.table(Document::Row(columns, "write outage"), {Document::Row(columns, "1")});
@@ -85,7 +85,7 @@ TEST(Document, AWideTableGetsTwoLinesOfHeadingsAndThenNarrowGaps) {
     expect_page_width(text_of(14));
 }
 
-TEST(Document, MarkdownCollapsesDetailsAndHasNoLinksWithinThePage) {
+TEST(Document, markdown_collapses_details_and_has_no_links_within_the_page) {
     const std::string text = to_markdown(document_with_all_blocks());
     EXPECT_TRUE(text.starts_with("# FAILED: 2 runs lost records\n\nThe exit code is 1.\n"));
     EXPECT_WRITTEN(text, R"(## Runs
@@ -101,7 +101,7 @@ TEST(Document, MarkdownCollapsesDetailsAndHasNoLinksWithinThePage) {
     for (const char* part : {"Empty", "Latency", "more.html"}) EXPECT_NOT_WRITTEN(text, part);
 }
 
-TEST(Document, HtmlHasEveryBlock) {
+TEST(Document, html_has_every_block) {
     const std::string html = to_html_sections(document_with_all_blocks());
     for (const char* part :
          {R"(<h1 class="bad">FAILED: 2 runs lost records</h1>)", R"(<section id="runs"><h2>Runs)",
@@ -114,7 +114,7 @@ TEST(Document, HtmlHasEveryBlock) {
     EXPECT_WRITTEN(to_html(document_with_all_blocks(), "assize hunt"), html);
 }
 
-TEST(Document, NoTextBecomesMarkup) {
+TEST(Document, no_text_becomes_markup) {
     const std::string name = "<i>\"{}|*\nFORGED";
     Document document(Tone::kGood, name, name);
     document.heading(name);

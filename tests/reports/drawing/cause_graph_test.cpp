@@ -83,7 +83,7 @@ struct WitnessedLog {
     }
 };
 
-TEST(CauseGraph, OrdersProcessesOnlyByMessagesAndDropsImpliedEdges) {
+TEST(CauseGraph, orders_processes_only_by_messages_and_drops_implied_edges) {
     WitnessedLog run;
     run.step("a");
     run.add("a", "message_sent", 1);
@@ -97,7 +97,7 @@ TEST(CauseGraph, OrdersProcessesOnlyByMessagesAndDropsImpliedEdges) {
     EXPECT_EQ(run.parents(), (Parents{{}, {}, {1, 0}, {0}, {3, 2}}));
 }
 
-TEST(CauseGraph, LinksAFaultOnlyToItsTargets) {
+TEST(CauseGraph, links_a_fault_only_to_its_targets) {
     WitnessedLog run;
     run.add("", "fault_began");
     run.field("targets", "a");
@@ -116,7 +116,7 @@ TEST(CauseGraph, LinksAFaultOnlyToItsTargets) {
     EXPECT_FALSE(after_fault.back());
 }
 
-TEST(CauseGraph, LinksAPartitionToAMessageAndATimeoutBetweenItsSides) {
+TEST(CauseGraph, links_a_partition_to_a_message_and_a_timeout_between_its_sides) {
     WitnessedLog run;
     run.start_brokers();
     run.fault(0, "network", "broker-1 broker-2 broker-3");
@@ -133,7 +133,7 @@ TEST(CauseGraph, LinksAPartitionToAMessageAndATimeoutBetweenItsSides) {
     EXPECT_EQ(run.arrows(), (std::vector<std::string>{"4 drops 8", "4 causes 9"}));
 }
 
-TEST(CauseGraph, LinksACrashToTheFencingOfItsTargetOnly) {
+TEST(CauseGraph, links_a_crash_to_the_fencing_of_its_target_only) {
     WitnessedLog run;
     run.start_brokers();
     run.fault(0, "death", "broker-1");
@@ -147,7 +147,7 @@ TEST(CauseGraph, LinksACrashToTheFencingOfItsTargetOnly) {
     EXPECT_EQ(run.arrows(), (std::vector<std::string>{"4 causes 5", "4 causes 7"}));
 }
 
-TEST(CauseGraph, ShowsAFaultWithoutAKnownEffectOnlyIfItIsNeeded) {
+TEST(CauseGraph, shows_a_fault_without_a_known_effect_only_if_it_is_needed) {
     WitnessedLog run;
     run.fault(0, "network", "");
     run.fault(1, "network", "");
@@ -157,7 +157,7 @@ TEST(CauseGraph, ShowsAFaultWithoutAKnownEffectOnlyIfItIsNeeded) {
     EXPECT_EQ(run.arrows(), std::vector<std::string>{"2 is needed for 3"});
 }
 
-TEST(CauseGraph, KeepsToFortyNodesAndSaysHowManyAreLeftOut) {
+TEST(CauseGraph, keeps_to_forty_nodes_and_says_how_many_are_left_out) {
     WitnessedLog run;
     run.step("a");
     for (int i = 0; i < 50; ++i) run.add("a", "fault_began");
@@ -175,7 +175,7 @@ TEST(CauseGraph, KeepsToFortyNodesAndSaysHowManyAreLeftOut) {
 }
 
 // Edges that lead forward in time cannot form a cycle.
-TEST(CauseGraph, LeadsForwardInTimeToTheViolation) {
+TEST(CauseGraph, leads_forward_in_time_to_the_violation) {
     const CauseGraph graph = make_cause_graph(losing_events(), losing_run().verdict).value();
     EXPECT_EQ(std::ranges::count(graph.nodes, true, &CauseGraph::Node::in_witness), 5);
     EXPECT_EQ(graph.nodes.back().kind, CauseGraph::Kind::kViolation);
@@ -184,7 +184,7 @@ TEST(CauseGraph, LeadsForwardInTimeToTheViolation) {
     }
 }
 
-TEST(CauseGraph, NeedsAViolationAndItsEvents) {
+TEST(CauseGraph, needs_a_violation_and_its_events) {
     EXPECT_FALSE(make_cause_graph(losing_events(), quiet_run().verdict));
     EXPECT_FALSE(make_cause_graph(EventLog(), losing_run().verdict));
 }

@@ -27,7 +27,7 @@ std::string data_of(const std::string& html) {
     return html.substr(begin, html.find("</script>", begin) - begin);
 }
 
-TEST(HtmlReport, ColumnsHoldEachEventOnce) {
+TEST(HtmlReport, columns_hold_each_event_once) {
     const EventLog log = losing_events();
     const json all = columns(log);
     EXPECT_EQ(all["first"], 1);
@@ -41,7 +41,7 @@ TEST(HtmlReport, ColumnsHoldEachEventOnce) {
     EXPECT_EQ(time, 3'101'204'000);
 }
 
-TEST(HtmlReport, FieldsAreDifferencesOrIndicesOfTexts) {
+TEST(HtmlReport, fields_are_differences_or_indices_of_texts) {
     const json all = columns(losing_events());
     const auto& kinds = all["kinds"];
     const auto kind = std::find(kinds.begin(), kinds.end(), "send_ended") - kinds.begin();
@@ -51,13 +51,13 @@ TEST(HtmlReport, FieldsAreDifferencesOrIndicesOfTexts) {
     EXPECT_EQ(all["texts"][fields[1][2][2].get<std::size_t>()], "producer-1/41");
 }
 
-TEST(HtmlReport, WhatWasBeforeIsToldByLinesOfItsOwn) {
+TEST(HtmlReport, what_was_before_is_told_by_lines_of_its_own) {
     const json all = columns(losing_events());
     EXPECT_EQ(all["lines"]["27"], "ISR {1,2,3} -> {1} of orders-0");
     EXPECT_FALSE(all["lines"].contains("0"));
 }
 
-TEST(HtmlReport, IdsWithGapsAreKept) {
+TEST(HtmlReport, ids_with_gaps_are_kept) {
     EventLog log;
     for (const std::uint64_t id : {7u, 9u}) {
         log.add({.id = sim::EventId(id),
@@ -75,13 +75,13 @@ TEST(HtmlReport, IdsWithGapsAreKept) {
     EXPECT_EQ(all["kinds"][0], "odd \"</script>\n");
 }
 
-TEST(HtmlReport, NoEventsAreColumnsOfNothing) {
+TEST(HtmlReport, no_events_are_columns_of_nothing) {
     const json all = columns(EventLog());
     EXPECT_EQ(all["kind"], json::array());
     EXPECT_EQ(all["subjects"].size(), 5u);
 }
 
-TEST(HtmlReport, TextsOfTheRunCannotEndTheirScriptTag) {
+TEST(HtmlReport, texts_of_the_run_cannot_end_their_script_tag) {
     RunSummary run = losing_run();
     run.title = "</script><b>";
     const std::string html = html_report(run, losing_events(), "<!-- </script>");
@@ -92,26 +92,26 @@ TEST(HtmlReport, TextsOfTheRunCannotEndTheirScriptTag) {
     EXPECT_EQ(data["story"][4]["changes"][0], json({"log end", "42", "41"}));
 }
 
-TEST(HtmlReport, ShowsTheCausesOnlyOfAViolation) {
+TEST(HtmlReport, shows_the_causes_only_of_a_violation) {
     const std::string html = html_report(losing_run(), losing_events(), "");
     EXPECT_NE(html.find("VIOLATION of", html.find("<figure id=\"causes\"")), std::string::npos);
     EXPECT_EQ(html_report(quiet_run(), losing_events(), "").find("<figure id=\"causes\""),
               std::string::npos);
 }
 
-TEST(HtmlReport, NothingIsAskedOfANetwork) {
+TEST(HtmlReport, nothing_is_asked_of_a_network) {
     const std::string html = html_report(losing_run(), losing_events(), "");
     for (const char* reference : {"src=\"http", "href=\"http", "url(http", "@import"}) {
         EXPECT_EQ(html.find(reference), std::string::npos) << reference;
     }
 }
 
-TEST(HtmlReport, AHundredThousandEventsTakeLittleRoom) {
+TEST(HtmlReport, a_hundred_thousand_events_take_little_room) {
     const std::string html = html_report(losing_run(), losing_events(14'300), "");
     EXPECT_LT(html.size(), 3u << 20);
 }
 
-TEST(HtmlReport, PackedTextIsPaddedBase64) {
+TEST(HtmlReport, packed_text_is_padded_base64) {
     for (const char* text : {"", "a", "ab", "abc", "abcd"}) {
         const std::string base64 = packed(text);
         EXPECT_EQ(base64.size() % 4, 0u);

@@ -22,7 +22,7 @@ std::string complaint_after(const Change& change) {
     return run ? "nothing" : run.error();
 }
 
-TEST(VerdictJson, HoldsTheMembersOfTheContractAndNoOthersInTheirPlace) {
+TEST(VerdictJson, holds_the_members_of_the_contract_and_no_others_in_their_place) {
     const json verdict = json::parse(to_verdict_json(losing_run()));
     EXPECT_EQ(verdict["schema"], 1);
     EXPECT_EQ(verdict["scenario"], "rolling_crash");
@@ -44,7 +44,7 @@ TEST(VerdictJson, HoldsTheMembersOfTheContractAndNoOthersInTheirPlace) {
     EXPECT_EQ(property["exposure"], json::parse(R"({"acknowledged": 42, "leader_crashes": 1})"));
 }
 
-TEST(VerdictJson, WhatIsReadIsWhatWasWritten) {
+TEST(VerdictJson, what_is_read_is_what_was_written) {
     RunSummary run = losing_run();
     run.seed = UINT64_MAX;
     run.stats.faults_idle = 1;
@@ -66,7 +66,7 @@ TEST(VerdictJson, WhatIsReadIsWhatWasWritten) {
     EXPECT_TRUE(again->verdict.expectations[0].met);
 }
 
-TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
+TEST(VerdictJson, holds_the_account_of_the_run_and_the_advice) {
     using namespace sim::literals;
     RunSummary run = losing_run();
     checkers::RunImpact& run_impact = run.verdict.run_impact;
@@ -109,7 +109,7 @@ TEST(VerdictJson, HoldsTheAccountOfTheRunAndTheAdvice) {
     EXPECT_EQ(verdict["advice"][0]["proposed"], "all");
 }
 
-TEST(VerdictJson, HoldsTheAccountsOfGroups) {
+TEST(VerdictJson, holds_the_accounts_of_groups) {
     const std::string text = to_verdict_json(repeating_run());
     const auto run = read_verdict_json(text, "verdict.json");
     ASSERT_TRUE(run) << run.error();
@@ -120,7 +120,7 @@ TEST(VerdictJson, HoldsTheAccountsOfGroups) {
     EXPECT_EQ(summary["causes"][0]["records"], 3);
 }
 
-TEST(VerdictJson, HoldsTheAccountsOfPipelinesAndErrors) {
+TEST(VerdictJson, holds_the_accounts_of_pipelines_and_errors) {
     const std::string text = to_verdict_json(torn_run());
     const auto run = read_verdict_json(text, "verdict.json");
     ASSERT_TRUE(run) << run.error();
@@ -131,7 +131,7 @@ TEST(VerdictJson, HoldsTheAccountsOfPipelinesAndErrors) {
     EXPECT_EQ(verdict["errors"][0]["applied"], 1);
 }
 
-TEST(VerdictJson, TheContractsMembersAloneCanBeRead) {
+TEST(VerdictJson, the_contracts_members_alone_can_be_read) {
     json verdict = json::parse(to_verdict_json(losing_run()));
     for (const char* ours :
          {"path", "title", "version", "cluster", "faults", "determinism_checked", "expectations",
@@ -146,13 +146,13 @@ TEST(VerdictJson, TheContractsMembersAloneCanBeRead) {
     EXPECT_EQ(run->verdict.properties[1].witness.size(), 5u);
 }
 
-TEST(VerdictJson, TextThatIsNoUtf8IsReplacedRatherThanRefused) {
+TEST(VerdictJson, text_that_is_no_utf8_is_replaced_rather_than_refused) {
     RunSummary run = losing_run();
     run.title = "caf\xe9";
     EXPECT_EQ(json::parse(to_verdict_json(run))["title"], "caf\uFFFD");
 }
 
-TEST(VerdictJson, AMemberThatMakesNoSenseIsNamedWithWhatItMayBe) {
+TEST(VerdictJson, a_member_that_makes_no_sense_is_named_with_what_it_may_be) {
     EXPECT_EQ(complaint_after([](json&) {}), "nothing");
     EXPECT_EQ(complaint_after([](json& verdict) { verdict["result"] = "good"; }),
               "verdict.json: result is not one of held, violated, undecided");
@@ -170,13 +170,13 @@ TEST(VerdictJson, AMemberThatMakesNoSenseIsNamedWithWhatItMayBe) {
               "verdict.json: properties[1].exposure is not an object");
 }
 
-TEST(VerdictJson, AnotherSchemaIsRefusedWithARemedy) {
+TEST(VerdictJson, another_schema_is_refused_with_a_remedy) {
     EXPECT_EQ(complaint_after([](json& verdict) { verdict["schema"] = 2; }),
               "verdict.json: schema is 2, and this program reads schema 1: another version of "
               "Assize wrote it; run the scenario again");
 }
 
-TEST(VerdictJson, WhatIsNoJsonIsRefusedWithThePlace) {
+TEST(VerdictJson, what_is_no_json_is_refused_with_the_place) {
     const auto cut_off = read_verdict_json("{\n  \"schema\": 1,\n", "out/x/verdict.json");
     ASSERT_FALSE(cut_off);
     EXPECT_TRUE(cut_off.error().starts_with("out/x/verdict.json: parse error at line 3"))

@@ -59,7 +59,7 @@ std::vector<std::string> rows_in_words(const Timeline& page) {
     return rows;
 }
 
-TEST_F(ALongRun, TellsOfALostRecordAsAllItsEventsDo) {
+TEST_F(ALongRun, tells_of_a_lost_record_as_all_its_events_do) {
     record_loss();
     const RunSummary run = losing_run(kGoodSends);
     const EventLog whole = losing_events(kGoodSends);
@@ -75,7 +75,7 @@ TEST_F(ALongRun, TellsOfALostRecordAsAllItsEventsDo) {
               rows_in_words(make_timelines(whole, run.verdict).front()));
 }
 
-TEST_F(ALongRun, ThatHeldCountsAllSendsAndEventsInItsTimeline) {
+TEST_F(ALongRun, that_held_counts_all_sends_and_events_in_its_timeline) {
     record_loss();
     const checkers::Verdict held = quiet_run().verdict;
     const Timeline few = make_timelines(excerpt(held, {.near = 0}).log, held).front();
@@ -84,7 +84,7 @@ TEST_F(ALongRun, ThatHeldCountsAllSendsAndEventsInItsTimeline) {
     EXPECT_EQ(few.window_events, whole.window_events);
 }
 
-TEST_F(ALongRun, IsSearchedInPartsThatLeaveOutNoEvent) {
+TEST_F(ALongRun, is_searched_in_parts_that_leave_out_no_event) {
     record_loss();
     Interest interest{
         .filter = EventFilter{.kinds = {"record_delivered"}}, .near = 0, .found_most = 1};
@@ -100,7 +100,7 @@ TEST_F(ALongRun, IsSearchedInPartsThatLeaveOutNoEvent) {
     EXPECT_EQ(found, std::size_t{kGoodSends});
 }
 
-TEST_F(ALongRun, WhoseTraceIsCutOffCannotBeRead) {
+TEST_F(ALongRun, whose_trace_is_cut_off_cannot_be_read) {
     record_loss();
     const TraceFrames::Frame second = TraceFrames::open(file_)->frames().at(1);
     for (const std::uint64_t size : {second.position + second.size, second.position + 1}) {
@@ -111,13 +111,13 @@ TEST_F(ALongRun, WhoseTraceIsCutOffCannotBeRead) {
     }
 }
 
-TEST_F(ALongRun, HasAnOutlineThatIsReadAsItWasWritten) {
+TEST_F(ALongRun, has_an_outline_that_is_read_as_it_was_written) {
     record_loss();
     EXPECT_TRUE(read_outline_json(to_outline_json(*outline_)).value() == *outline_);
     EXPECT_TRUE(read_outline_json(R"({"events":"many"})").error().starts_with("events: "));
 }
 
-TEST_F(ALongRun, HasNoLagOfRecordsThatAreLost) {
+TEST_F(ALongRun, has_no_lag_of_records_that_are_lost) {
     record([&](sim::Trace& trace) {
         Teller story(trace, kThreeProcesses);
         story.tell(0, 1, model::SendInvoked{0, "t", 0, std::nullopt, "v", 1});
@@ -131,7 +131,7 @@ TEST_F(ALongRun, HasNoLagOfRecordsThatAreLost) {
     EXPECT_EQ(line("lag", "consumer-1").back(), 0);
 }
 
-TEST_F(ALongRun, HasPlotsWithEverySendAndWithItsOneSlowSend) {
+TEST_F(ALongRun, has_plots_with_every_send_and_with_its_one_slow_send) {
     constexpr std::int64_t kSeconds = 3600;
     record([&](sim::Trace& trace) {
         Teller story(trace, kThreeProcesses);
@@ -158,7 +158,7 @@ TEST_F(ALongRun, HasPlotsWithEverySendAndWithItsOneSlowSend) {
     EXPECT_TRUE(age_s > kSeconds / 2 - 5 && age_s <= kSeconds / 2) << age_s;
 }
 
-TEST_F(ALongRun, KeepsTheFirstAndTheLastEventsOfAFrequentKind) {
+TEST_F(ALongRun, keeps_the_first_and_the_last_events_of_a_frequent_kind) {
     record([&](sim::Trace& trace) {
         Teller story(trace, kThreeProcesses);
         for (int i = 0; i < 5000; ++i) story.tell(i, 0, sim::ProcessDied{sim::Death::kCrash});
@@ -168,7 +168,7 @@ TEST_F(ALongRun, KeepsTheFirstAndTheLastEventsOfAFrequentKind) {
     EXPECT_TRUE(outline_->cut_kinds.contains("process_died"));
 }
 
-TEST_F(ALongRun, CallsNoMessageLostThatArrivedAmongTheMissingEvents) {
+TEST_F(ALongRun, calls_no_message_lost_that_arrived_among_the_missing_events) {
     record([&](sim::Trace& trace) {
         Teller story(trace, kThreeProcesses);
         const std::uint64_t slow = story.leave(1, 1, 0, "Produce", true);  // Event 4.

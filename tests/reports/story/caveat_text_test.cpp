@@ -62,7 +62,7 @@ std::string details_of(const RunSummary& run) {
     return to_text(run_document(run, losing_events()), {.level = Document::Level::kDetail});
 }
 
-TEST(CaveatText, ABugOfKafkaIsAViolationWithItsWorkaround) {
+TEST(CaveatText, a_bug_of_kafka_is_a_violation_with_its_workaround) {
     RunSummary run = caused_by(kSampleBug);
     const Story story = story_of(run);
     EXPECT_EQ(story.reasons,
@@ -76,7 +76,7 @@ TEST(CaveatText, ABugOfKafkaIsAViolationWithItsWorkaround) {
     EXPECT_NE(details_of(run).find("4.4.0"), std::string::npos);
 }
 
-TEST(CaveatText, ALimitIsNotCoveredByTheGuarantees) {
+TEST(CaveatText, a_limit_is_not_covered_by_the_guarantees) {
     RunSummary run = caused_by(kSampleLimit);
     const Story story = story_of(run);
     EXPECT_TRUE(
@@ -84,14 +84,14 @@ TEST(CaveatText, ALimitIsNotCoveredByTheGuarantees) {
     EXPECT_TRUE(story.about_exit_code.starts_with("The exit code is 0"));
 }
 
-TEST(CaveatText, ABugWithoutEvidenceIsUndecidedAndNotBlamedOnKafka) {
+TEST(CaveatText, a_bug_without_evidence_is_undecided_and_not_blamed_on_kafka) {
     RunSummary run = caused_by(kSampleGuess);
     const Story story = story_of(run);
     EXPECT_TRUE(story.reasons.at(1).starts_with("The cause is a-guess, which no real Kafka has"));
     EXPECT_EQ(story.about_exit_code, "The exit code is 2, because the result is undecided.");
 }
 
-TEST(CaveatText, TheExitCodeNamesTheChoiceOfTheUser) {
+TEST(CaveatText, the_exit_code_names_the_choice_of_the_user) {
     RunSummary run = caused_by(kSampleLimit, CaveatChoice::kDenied);
     EXPECT_EQ(story_of(run).about_exit_code, "The exit code is 1, because --deny names a-limit.");
     run = caused_by(kSampleBug, CaveatChoice::kAllowed);
@@ -101,7 +101,7 @@ TEST(CaveatText, TheExitCodeNamesTheChoiceOfTheUser) {
               "The exit code is 0, because the scenario expects this result.");
 }
 
-TEST(CaveatText, AViolationWithAKnownCauseIsNeverGreen) {
+TEST(CaveatText, a_violation_with_a_known_cause_is_never_green) {
     for (const CaveatInfo* caveat : {&kSampleBug, &kSampleLimit, &kSampleGuess}) {
         for (const CaveatChoice choice : {CaveatChoice::kNone, CaveatChoice::kAllowed}) {
             RunSummary run = caused_by(*caveat, choice);
@@ -113,7 +113,7 @@ TEST(CaveatText, AViolationWithAKnownCauseIsNeverGreen) {
     }
 }
 
-TEST(CaveatText, OtherCausesFollowAnUnexplainedViolationWithBugsFirst) {
+TEST(CaveatText, other_causes_follow_an_unexplained_violation_with_bugs_first) {
     RunSummary run = losing_run();
     run.verdict.properties[1].caveats = {&kSampleLimit, &kSampleGuess, &kSampleBug};
     const Lines reasons = story_of(run).reasons;
@@ -124,7 +124,7 @@ TEST(CaveatText, OtherCausesFollowAnUnexplainedViolationWithBugsFirst) {
     EXPECT_NE(reasons[3].find("a-limit"), std::string::npos);
 }
 
-TEST(CaveatText, AnExpectedCaveatThatCausedNothingIsNotAsExpected) {
+TEST(CaveatText, an_expected_caveat_that_caused_nothing_is_not_as_expected) {
     RunSummary run = quiet_run();
     run.verdict.result = checkers::Result::kViolated;
     run.verdict.expectations = {{"", checkers::Status::kViolated, false, "a-bug"}};
@@ -134,7 +134,7 @@ TEST(CaveatText, AnExpectedCaveatThatCausedNothingIsNotAsExpected) {
               "none");
 }
 
-TEST(CaveatText, IsTheSameAfterTheVerdictWasWrittenAndRead) {
+TEST(CaveatText, is_the_same_after_the_verdict_was_written_and_read) {
     for (const auto choice : {CaveatChoice::kNone, CaveatChoice::kAllowed, CaveatChoice::kDenied}) {
         RunSummary run = caused_by(kSampleBug, choice);
         run.verdict.properties[1].caveats.push_back(&kSampleLimit);

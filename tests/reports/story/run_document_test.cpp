@@ -39,7 +39,7 @@ checkers::ClientOutage outage_of_seconds(std::int64_t seconds) {
     return {{sim::Instant::origin(), end}, "producer-1", "orders", "orders-0", "it was paused"};
 }
 
-TEST(RunDocument, AViolationHasItsResultFirstAndItsFaultsAsSteps) {
+TEST(RunDocument, a_violation_has_its_result_first_and_its_faults_as_steps) {
     EXPECT_EQ(output_of(losing_run()), R"(DATA LOST: 1 of 42 acknowledged records
 This violates the guarantee durability.acked-survives.
 The exit code is 1, because a guarantee was violated.
@@ -63,7 +63,7 @@ Reproduce:  assize run scenarios/rolling_crash.toml --seed 41
 )");
 }
 
-TEST(RunDocument, OnlyTheNeededFaultsAreStepsIfTheyAreKnown) {
+TEST(RunDocument, only_the_needed_faults_are_steps_if_they_are_known) {
     RunSummary run = losing_run();
     run.needed_faults = {{1}};
     EXPECT_THAT(output_of(run), Not(HasSubstr("network partition")));
@@ -72,7 +72,7 @@ TEST(RunDocument, OnlyTheNeededFaultsAreStepsIfTheyAreKnown) {
     EXPECT_THAT(output_of(run), HasSubstr("The run has the same result without its faults."));
 }
 
-TEST(RunDocument, APassHasNoAdviceAndNoSentenceAboutTheExitCode) {
+TEST(RunDocument, a_pass_has_no_advice_and_no_sentence_about_the_exit_code) {
     RunSummary run = quiet_run();
     run.verdict.advice = {{"", "brokers", "broker.session.timeout.ms", "9000", "6000", "a cost"}};
     const std::string text = output_of(run);
@@ -81,7 +81,7 @@ TEST(RunDocument, APassHasNoAdviceAndNoSentenceAboutTheExitCode) {
     EXPECT_THAT(text, Not(HasSubstr("How to prevent it")));
 }
 
-TEST(RunDocument, DetailsAreOnlyShownOnRequest) {
+TEST(RunDocument, details_are_only_shown_on_request) {
     const std::string details =
         output_of(losing_run(), losing_events(), {.level = Document::Level::kDetail});
     for (const char* each : {"9c1f04e2a77b0d15", "assize show out/rolling_crash-41 38",
@@ -91,7 +91,7 @@ TEST(RunDocument, DetailsAreOnlyShownOnRequest) {
     }
 }
 
-TEST(RunDocument, AnAllowedLossHasItsReasonAndOneAdviceForAllProducers) {
+TEST(RunDocument, an_allowed_loss_has_its_reason_and_one_advice_for_all_producers) {
     RunSummary run = allowed_loss();
     for (const char* where : {"producer-1", "producer-2"})
         run.verdict.advice.push_back({"", where, "acks", "1", "all", "each send waits longer"});
@@ -103,14 +103,14 @@ TEST(RunDocument, AnAllowedLossHasItsReasonAndOneAdviceForAllProducers) {
                           "is 1 now). Cost: each send waits longer.\n\n"));
 }
 
-TEST(RunDocument, ALossIsRedEvenIfItIsExpected) {
+TEST(RunDocument, a_loss_is_red_even_if_it_is_expected) {
     RunSummary run = allowed_loss();
     run.verdict.expectations = {{"durability.acked-survives", Status::kViolated, true}};
     EXPECT_EQ(headline_of(run.verdict).tone, Tone::kBad);
     EXPECT_THAT(output_of(run), HasSubstr("is 0, because the scenario expects this result."));
 }
 
-TEST(RunDocument, FailedSendsAndLongOutagesAreYellowButAFailoverIsGreen) {
+TEST(RunDocument, failed_sends_and_long_outages_are_yellow_but_a_failover_is_green) {
     RunSummary run = quiet_run();
     run.verdict.run_impact.longest_write_outage = outage_of_seconds(9);
     EXPECT_EQ(headline_of(run.verdict).tone, Tone::kGood);
@@ -121,7 +121,7 @@ TEST(RunDocument, FailedSendsAndLongOutagesAreYellowButAFailoverIsGreen) {
               "NO DATA LOST, BUT 5 of 42 sends failed and writes stopped for 13 s");
 }
 
-TEST(RunDocument, AStandstillOutranksADuplicateButNotALoss) {
+TEST(RunDocument, a_standstill_outranks_a_duplicate_but_not_a_loss) {
     RunSummary run = quiet_run();
     run.verdict.run_impact.longest_read_outage = outage_of_seconds(60);
     run.verdict.run_impact.impacts = {{Impact::kRepeated, 1, 42, "records", "", "a retry"}};
@@ -132,7 +132,7 @@ TEST(RunDocument, AStandstillOutranksADuplicateButNotALoss) {
     EXPECT_EQ(headline_of(run.verdict).label, "DATA LOST");
 }
 
-TEST(RunDocument, TheHeadlineUsesTheStandardNameOfTheAnomaly) {
+TEST(RunDocument, the_headline_uses_the_standard_name_of_the_anomaly) {
     const auto label = [](Impact impact, const char* property) {
         RunSummary run = quiet_run();
         run.verdict.run_impact.impacts = {{impact, 1, 2, "records", property, "the reason"}};
@@ -144,7 +144,7 @@ TEST(RunDocument, TheHeadlineUsesTheStandardNameOfTheAnomaly) {
     EXPECT_EQ(label(Impact::kReordered, "order.offset-stable"), "OFFSET CONFLICT");
 }
 
-TEST(RunDocument, AnotherImpactFollowsTheHeadline) {
+TEST(RunDocument, another_impact_follows_the_headline) {
     RunSummary run = losing_run();
     run.verdict.run_impact.impacts.front().property = "";
     run.verdict.properties[1].name = "control.metadata-durable";
@@ -152,7 +152,7 @@ TEST(RunDocument, AnotherImpactFollowsTheHeadline) {
     EXPECT_THAT(output_of(run), HasSubstr("In addition, 1 of 42 acknowledged records was lost."));
 }
 
-TEST(RunDocument, AnUnmetExpectationAndAnUndecidedResultSayWhy) {
+TEST(RunDocument, an_unmet_expectation_and_an_undecided_result_say_why) {
     RunSummary run = quiet_run();
     run.verdict.result = Result::kViolated;
     run.verdict.expectations = {{"order.partition", Status::kViolated, false}};
@@ -167,7 +167,7 @@ TEST(RunDocument, AnUnmetExpectationAndAnUndecidedResultSayWhy) {
                            "2, because the result is undecided.\n"));
 }
 
-TEST(RunDocument, APlantedBugAndTheNotesAreShown) {
+TEST(RunDocument, a_planted_bug_and_the_notes_are_shown) {
     RunSummary run = quiet_run();
     run.bug = "elect_outside_isr";
     run.notes = {"fault 2 had no effect", "b", "c", "d", "e"};
@@ -178,21 +178,21 @@ TEST(RunDocument, APlantedBugAndTheNotesAreShown) {
     EXPECT_THAT(text, HasSubstr("Fault 2 had no effect.\n  B.\n  C.\n  -v prints 2 more notes.\n"));
 }
 
-TEST(RunDocument, TheRecordsOfAGroupAreAccountedForWithTheirCauses) {
+TEST(RunDocument, the_records_of_a_group_are_accounted_for_with_their_causes) {
     const std::string text = output_of(repeating_run(), repeating_events());
     EXPECT_THAT(text, HasSubstr("Group billing processed 812 records exactly once."));
     EXPECT_THAT(text, HasSubstr("consumer-1 crashed after it had processed"));
     EXPECT_THAT(text, HasSubstr("consumer-1 crashes."));
 }
 
-TEST(RunDocument, OnlyCommandsAreWiderThanATerminal) {
+TEST(RunDocument, only_commands_are_wider_than_a_terminal) {
     RunSummary run = allowed_loss();
     run.verdict.properties[1].reason += " and " + std::string(150, 'z') + " and some more words";
     std::istringstream lines(output_of(run, losing_events(), {.level = Document::Level::kDetail}));
     for (std::string line; std::getline(lines, line);) EXPECT_LE(columns_of(line), 100u) << line;
 }
 
-TEST(RunDocument, WithoutEventsTheFirstCaseIsDescribed) {
+TEST(RunDocument, without_events_the_first_case_is_described) {
     EXPECT_THAT(output_of(losing_run(), EventLog()),
                 HasSubstr("Record producer-1/41 of orders-0 was acknowledged and then lost."));
 }

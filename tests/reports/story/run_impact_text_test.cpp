@@ -24,18 +24,18 @@ checkers::TimeSpan from_to(sim::Duration from, sim::Duration to) {
     return {sim::Instant::at(from), sim::Instant::at(to)};
 }
 
-TEST(SeenByClients, IsOneSentenceWhenNothingWentWrong) {
+TEST(SeenByClients, is_one_sentence_when_nothing_went_wrong) {
     EXPECT_THAT(seen({.sent = 1205, .acknowledged = 1205}), ElementsAre("No send failed."));
 }
 
-TEST(SeenByClients, NamesTheErrorsOfSendsAndTheRecordsThatWereWrittenNevertheless) {
+TEST(SeenByClients, names_the_errors_of_sends_and_the_records_that_were_written_nevertheless) {
     EXPECT_THAT(seen({.sent = 9, .unanswered = 1, .failed = {{"REQUEST_TIMED_OUT", 5, 2}}}),
                 ElementsAre("5 of 9 sends failed with REQUEST_TIMED_OUT. The log nevertheless "
                             "contains 2 of these records.",
                             "1 send had no response when the run ended."));
 }
 
-TEST(SeenByClients, ExplainsAnOutageOnlyByTheStatesOfItsPartitionAtThatTime) {
+TEST(SeenByClients, explains_an_outage_only_by_the_states_of_its_partition_at_that_time) {
     RunImpact run_impact;
     run_impact.cluster_outages = {
         {OutageKind::kBelowMinIsr, "t-0", from_to(9_s, 12_s), "t-0 had one replica", "b was down"},
@@ -51,7 +51,7 @@ TEST(SeenByClients, ExplainsAnOutageOnlyByTheStatesOfItsPartitionAtThatTime) {
                     "t-0 stalled for 1.0 s, because d was slow."));
 }
 
-TEST(SeenByClients, DoesNotRepeatACauseThatTheReaderHasSeen) {
+TEST(SeenByClients, does_not_repeat_a_cause_that_the_reader_has_seen) {
     const RunImpact run_impact{.client_errors = {{.client = "c-1",
                                                   .call = "commit",
                                                   .error = "UNKNOWN_MEMBER_ID",
@@ -62,7 +62,7 @@ TEST(SeenByClients, DoesNotRepeatACauseThatTheReaderHasSeen) {
     EXPECT_THAT(seen(run_impact, "Its session had expired."), IsEmpty());
 }
 
-TEST(SeenByClients, MentionsTheLatencyOnlyIfTheFaultsRaisedIt) {
+TEST(SeenByClients, mentions_the_latency_only_if_the_faults_raised_it) {
     RunImpact run_impact{.latency = {{FaultPeriod::kBefore, 40, 2_ms, 5_ms, 9_ms},
                                      {FaultPeriod::kDuring, 40, 2_ms, 6_ms, 9_ms}}};
     EXPECT_THAT(seen(run_impact), IsEmpty());
@@ -72,7 +72,7 @@ TEST(SeenByClients, MentionsTheLatencyOnlyIfTheFaultsRaisedIt) {
         ElementsAre("The p99 latency of a send rose from 5.0 ms to 9.0 s during the faults."));
 }
 
-TEST(SeenByClients, RebalancesComeWithTheTimeFromASendToItsProcessing) {
+TEST(SeenByClients, rebalances_come_with_the_time_from_a_send_to_its_processing) {
     EXPECT_THAT(
         seen({.end_to_end = {{FaultPeriod::kBefore, 40, 2_s, 5_s, 9_s}},
               .rebalances = {{"g", 11}, {"quiet", 1}}}),
@@ -81,7 +81,7 @@ TEST(SeenByClients, RebalancesComeWithTheTimeFromASendToItsProcessing) {
                     "of 5.0 s."));
 }
 
-TEST(SeenByClients, HasRatesUnderLoad) {
+TEST(SeenByClients, has_rates_under_load) {
     EXPECT_THAT(seen({.acknowledged = 10'000, .throughput = {19'999.7, 100, 9'000}}),
                 ElementsAre("Each second, 20,000 records were acknowledged and 100 were processed. "
                             "When the producers stopped, the lag was 9,000 records."));

@@ -21,7 +21,7 @@ std::vector<std::string> texts_of(const RunSummary& run, const EventLog& log) {
     return texts;
 }
 
-TEST(StoryPicture, ALossShowsTheRolesTheStepsAndTheLogs) {
+TEST(StoryPicture, a_loss_shows_the_roles_the_steps_and_the_logs) {
     const auto texts = texts_of(losing_run(), losing_events());
     for (const char* each :
          {"DATA LOST: 1 of 42 acknowledged records", "network partition", "down", "leader, epoch 6",
@@ -29,13 +29,13 @@ TEST(StoryPicture, ALossShowsTheRolesTheStepsAndTheLogs) {
         EXPECT_THAT(texts, Contains(each));
 }
 
-TEST(StoryPicture, FitsOnASlide) {
+TEST(StoryPicture, fits_on_a_slide) {
     const Picture picture = story_picture(losing_run(), losing_events());
     EXPECT_EQ(picture.width * 4 / 3, 1000);
     EXPECT_LT(picture.height * 4 / 3, 800);
 }
 
-TEST(StoryPicture, ShowsTheStateForTheKindOfResult) {
+TEST(StoryPicture, shows_the_state_for_the_kind_of_result) {
     EXPECT_THAT(texts_of(repeating_run(), repeating_events()), Contains("committed offset"));
     RunSummary run = quiet_run();
     const auto end = sim::Instant::at(sim::Duration::seconds(3));
@@ -45,7 +45,7 @@ TEST(StoryPicture, ShowsTheStateForTheKindOfResult) {
     EXPECT_THAT(texts_of(run, losing_events()), Contains("Its leader was down."));
 }
 
-TEST(StoryPicture, NeedsNoEvents) {
+TEST(StoryPicture, needs_no_events) {
     EXPECT_THAT(texts_of(torn_run(), EventLog()), Contains(HasSubstr("assize run")));
 }
 

@@ -10,7 +10,7 @@ namespace {
 
 using checkers::GroupAnomaly;
 
-TEST(Accounts, SayWhatBecameOfTheRecordsOfAGroup) {
+TEST(Accounts, say_what_became_of_the_records_of_a_group) {
     checkers::GroupSummary billing{.group = "billing", .processed_once = 1};
     EXPECT_EQ(in_words(billing).text, "group billing processed 1 record exactly once");
     billing.repeated = 1400;
@@ -20,7 +20,7 @@ TEST(Accounts, SayWhatBecameOfTheRecordsOfAGroup) {
               "record was skipped");
 }
 
-TEST(Accounts, ASlowGroupHasTheTimeThatItNeedsAndBothRates) {
+TEST(Accounts, a_slow_group_has_the_time_that_it_needs_and_both_rates) {
     checkers::GroupSummary slow{.group = "g",
                                 .backlog = {.needs = sim::Duration::seconds(75),
                                             .written_per_second = 10.2,
@@ -36,7 +36,7 @@ TEST(Accounts, ASlowGroupHasTheTimeThatItNeedsAndBothRates) {
     EXPECT_TRUE(in_words(slow).text.ends_with("retention.ms=90000 would delete records first"));
 }
 
-TEST(Accounts, SayWhatBecameOfTheInputsOfAPipeline) {
+TEST(Accounts, say_what_became_of_the_inputs_of_a_pipeline) {
     checkers::PipelineSummary enrich{.group = "enrich", .output = "totals", .processed_once = 812};
     enrich.repeated = 3;
     enrich.wrong_folds = 9;
@@ -53,7 +53,7 @@ TEST(Accounts, SayWhatBecameOfTheInputsOfAPipeline) {
                                 "enrich-2 skipped it. In all, 1 input was lost in this way"}));
 }
 
-TEST(Accounts, ErrorsAreToldWhereAFailureTookEffect) {
+TEST(Accounts, errors_are_told_where_a_failure_took_effect) {
     const checkers::Verdict verdict{
         .properties = {},
         .errors = {{"commit_transaction", "PRODUCER_FENCED", "fail", 0, 4, 0},

@@ -125,7 +125,7 @@ std::set<std::uint64_t> ids_of(const Timeline& timeline) {
     return ids;
 }
 
-RC_GTEST_PROP(Funnel, EachEventOfTheWindowIsEitherShownOrCounted, ()) {
+RC_GTEST_PROP(Funnel, each_event_of_the_window_is_either_shown_or_counted, ()) {
     const RandomLog random;
     const EventLog& log = random.log();
     const std::vector<Timeline> pages = make_timelines(log, some_verdict(log), some_options());
@@ -156,7 +156,7 @@ RC_GTEST_PROP(Funnel, EachEventOfTheWindowIsEitherShownOrCounted, ()) {
     }
 }
 
-RC_GTEST_PROP(Funnel, WitnessFaultsAndChangesOfRoleAreNeverLeftOut, ()) {
+RC_GTEST_PROP(Funnel, witness_faults_and_changes_of_role_are_never_left_out, ()) {
     const RandomLog random;
     const EventLog& log = random.log();
     const checkers::Verdict verdict = some_verdict(log);
@@ -184,7 +184,7 @@ RC_GTEST_PROP(Funnel, WitnessFaultsAndChangesOfRoleAreNeverLeftOut, ()) {
     }
 }
 
-RC_GTEST_PROP(Funnel, WhatIsDrawnIsWithinTheTimeline, ()) {
+RC_GTEST_PROP(Funnel, what_is_drawn_is_within_the_timeline, ()) {
     const RandomLog random;
     const EventLog& log = random.log();
     for (const Timeline& page : make_timelines(log, some_verdict(log), some_options())) {

@@ -34,13 +34,13 @@ std::vector<std::string> periods_of_lane(const Timeline& timeline, std::string_v
     return texts;
 }
 
-TEST(GroupTimeline, ShowsTheCauseOfARepeatedRecord) {
+TEST(GroupTimeline, shows_the_cause_of_a_repeated_record) {
     const Timeline timeline = repeating_timeline();
     expect_golden("repeating.txt", to_text(timeline, {.legend = true}));
     expect_golden("repeating.svg", to_svg(lay_out(timeline)));
 }
 
-TEST(GroupTimeline, AGroupHasALaneWithItsGenerationsAndRebalances) {
+TEST(GroupTimeline, a_group_has_a_lane_with_its_generations_and_rebalances) {
     const Timeline timeline = repeating_timeline();
     EXPECT_EQ(timeline.lanes[lane_called(timeline, "group billing")].role, Timeline::Role::kGroup);
     EXPECT_EQ(periods_of_lane(timeline, "group billing"),
@@ -48,14 +48,14 @@ TEST(GroupTimeline, AGroupHasALaneWithItsGenerationsAndRebalances) {
     EXPECT_EQ(timeline.lanes[lane_called(timeline, "group billing")].first, "generation 1");
 }
 
-TEST(GroupTimeline, ConsumersShowThePartitionsThatTheyHave) {
+TEST(GroupTimeline, consumers_show_the_partitions_that_they_have) {
     const Timeline timeline = repeating_timeline();
     EXPECT_EQ(periods_of_lane(timeline, "consumer-1"), std::vector<std::string>{"has orders-0"});
     EXPECT_EQ(periods_of_lane(timeline, "consumer-2"),
               (std::vector<std::string>{"has orders-1", "has orders-0,1"}));
 }
 
-TEST(GroupTimeline, ALaterPageBeginsWithThePeriodsOfItsFirstRow) {
+TEST(GroupTimeline, a_later_page_begins_with_the_periods_of_its_first_row) {
     const auto pages =
         make_timelines(repeating_events(), repeating_run().verdict, {.all = true, .rows_most = 20});
     ASSERT_GT(pages.size(), 2u);
@@ -64,7 +64,7 @@ TEST(GroupTimeline, ALaterPageBeginsWithThePeriodsOfItsFirstRow) {
     EXPECT_EQ(last.lanes[lane_called(last, "consumer-1")].first, "");
 }
 
-TEST(GroupTimeline, ARunThatHeldShowsItsRebalances) {
+TEST(GroupTimeline, a_run_that_held_shows_its_rebalances) {
     const Timeline timeline = make_timelines(repeating_events(), quiet_run().verdict).front();
     const auto rebalance =
         std::ranges::find(timeline.periods, PeriodKind::kRebalance, &Timeline::Period::kind);
@@ -74,7 +74,7 @@ TEST(GroupTimeline, ARunThatHeldShowsItsRebalances) {
     }));
 }
 
-TEST(GroupTimeline, AStoryAboutRecordsAloneTellsNothingOfGroups) {
+TEST(GroupTimeline, a_story_about_records_alone_tells_nothing_of_groups) {
     const Timeline timeline = repeating_timeline({.subjects = {{"records", "orders-0", 41, 42}}});
     EXPECT_TRUE(timeline.periods.empty());
 }

@@ -59,7 +59,7 @@ std::size_t row_of(const Timeline& timeline, int step) {
     return static_cast<std::size_t>(row - timeline.rows.begin());
 }
 
-TEST(MakeTimeline, AllStepsOfTheWitnessAreRowsAndTheLastIsTheViolation) {
+TEST(MakeTimeline, all_steps_of_the_witness_are_rows_and_the_last_is_the_violation) {
     const Timeline timeline = losing_timeline();
     const checkers::Verdict verdict = losing_run().verdict;
     const auto& witness = verdict.leading()->witness;
@@ -72,7 +72,7 @@ TEST(MakeTimeline, AllStepsOfTheWitnessAreRowsAndTheLastIsTheViolation) {
     EXPECT_TRUE(has_mark(timeline, Kind::kViolation, "read @0..40"));
 }
 
-TEST(MakeTimeline, TheTimelineIsTitledByTheBrokenPromise) {
+TEST(MakeTimeline, the_timeline_is_titled_by_the_broken_promise) {
     const Timeline timeline = losing_timeline();
     EXPECT_EQ(timeline.title,
               "durability.acked-survives: record producer-1/41 of orders-0 was acknowledged and "
@@ -80,7 +80,7 @@ TEST(MakeTimeline, TheTimelineIsTitledByTheBrokenPromise) {
     EXPECT_EQ(timeline.about, "orders-0@41");
 }
 
-TEST(MakeTimeline, WhatIsAboutOtherRecordsIsNotShown) {
+TEST(MakeTimeline, what_is_about_other_records_is_not_shown) {
     const EventLog log = losing_events();
     const Timeline timeline = losing_timeline();
     for (std::size_t i = 0; i < log.size(); ++i) {
@@ -92,13 +92,13 @@ TEST(MakeTimeline, WhatIsAboutOtherRecordsIsNotShown) {
     EXPECT_TRUE(has_mark(timeline, Kind::kPromise, "acked @41"));
 }
 
-TEST(MakeTimeline, ProducersComeFirstThenControllersBrokersAndReaders) {
+TEST(MakeTimeline, producers_come_first_then_controllers_brokers_and_readers) {
     EXPECT_EQ(names(losing_timeline()),
               (std::vector<std::string>{"producer-1", "controller-101", "broker-1", "broker-2",
                                         "broker-3", "reader-1"}));
 }
 
-TEST(MakeTimeline, LanesShowLeadersIsrMembersAndStoppedNodes) {
+TEST(MakeTimeline, lanes_show_leaders_isr_members_and_stopped_nodes) {
     const Timeline timeline = losing_timeline();
     const std::size_t promise = row_of(timeline, 2);
     EXPECT_EQ(state_at(timeline, "broker-1", promise), State::kLeader);
@@ -112,7 +112,7 @@ TEST(MakeTimeline, LanesShowLeadersIsrMembersAndStoppedNodes) {
     EXPECT_EQ(state_at(timeline, "broker-2", cut), State::kLeader);
 }
 
-TEST(MakeTimeline, StatesOfALaneHaveNeitherGapNorOverlap) {
+TEST(MakeTimeline, states_of_a_lane_have_neither_gap_nor_overlap) {
     const Timeline timeline = losing_timeline();
     for (std::size_t lane = 0; lane < timeline.lanes.size(); ++lane) {
         std::size_t row = 0;
@@ -126,7 +126,7 @@ TEST(MakeTimeline, StatesOfALaneHaveNeitherGapNorOverlap) {
     }
 }
 
-TEST(MakeTimeline, AFaultThatLastsIsABandOverThoseItStrikes) {
+TEST(MakeTimeline, a_fault_that_lasts_is_a_band_over_those_it_strikes) {
     const Timeline timeline = losing_timeline();
     const auto crash = std::ranges::find(timeline.bands, Kind::kCrash, &Timeline::Band::kind);
     ASSERT_NE(crash, timeline.bands.end());
@@ -137,7 +137,7 @@ TEST(MakeTimeline, AFaultThatLastsIsABandOverThoseItStrikes) {
     EXPECT_TRUE(crash->ended.has_value());
 }
 
-TEST(MakeTimeline, ACrashAndTheFaultThatMadeItAreOneRow) {
+TEST(MakeTimeline, a_crash_and_the_fault_that_made_it_are_one_row) {
     const Timeline timeline = losing_timeline();
     const auto rows = std::ranges::count_if(
         timeline.rows, [](const Timeline::Row& row) { return milliseconds(row.at) == "2195.000"; });
@@ -146,7 +146,7 @@ TEST(MakeTimeline, ACrashAndTheFaultThatMadeItAreOneRow) {
     EXPECT_FALSE(has_mark(timeline, Kind::kFault, "crash broker-1"));
 }
 
-TEST(MakeTimeline, AFaultBeforeTheWindowIsABandFromTheFirstRowOn) {
+TEST(MakeTimeline, a_fault_before_the_window_is_a_band_from_the_first_row_on) {
     const Timeline timeline =
         losing_timeline({.from = sim::Instant::origin() + sim::Duration::milliseconds(2700)});
     const auto cut = std::ranges::find(timeline.bands, Kind::kNetworkFault, &Timeline::Band::kind);
@@ -155,7 +155,7 @@ TEST(MakeTimeline, AFaultBeforeTheWindowIsABandFromTheFirstRowOn) {
     EXPECT_LT(cut->began, timeline.rows.front().event);
 }
 
-TEST(MakeTimeline, ARunThatHeldIsTheStoryOfItsFaults) {
+TEST(MakeTimeline, a_run_that_held_is_the_story_of_its_faults) {
     const std::vector<Timeline> pages = make_timelines(losing_events(), quiet_run().verdict);
     ASSERT_EQ(pages.size(), 1u);
     const Timeline& timeline = pages.front();
@@ -169,14 +169,14 @@ TEST(MakeTimeline, ARunThatHeldIsTheStoryOfItsFaults) {
     EXPECT_FALSE(has_mark(timeline, Kind::kViolation, "read @0..40"));
 }
 
-TEST(MakeTimeline, ARunThatHeldSaysHowMuchWasAcknowledgedMeanwhile) {
+TEST(MakeTimeline, a_run_that_held_says_how_much_was_acknowledged_meanwhile) {
     const std::vector<Timeline> pages = make_timelines(losing_events(), quiet_run().verdict);
     const auto crash = std::ranges::find(pages.front().marks, Kind::kCrash, &Timeline::Mark::kind);
     ASSERT_NE(crash, pages.front().marks.end());
     EXPECT_EQ(pages.front().rows[crash->row].note, "crash broker-1; 3 of 3 sends acknowledged");
 }
 
-TEST(MakeTimeline, ASliceThatIsAskedForOutweighsTheVerdict) {
+TEST(MakeTimeline, a_slice_that_is_asked_for_outweighs_the_verdict) {
     const Timeline timeline = losing_timeline({.subjects = {{"records", "orders-0", 40, 41}}});
     EXPECT_EQ(timeline.about, "orders-0@40");
     EXPECT_TRUE(has_mark(timeline, Kind::kSend, "send producer-1/40"));
@@ -185,7 +185,7 @@ TEST(MakeTimeline, ASliceThatIsAskedForOutweighsTheVerdict) {
         timeline.rows, [](const Timeline::Row& row) { return row.step.has_value(); }));
 }
 
-TEST(MakeTimeline, AllShowsEveryEventOfTheLog) {
+TEST(MakeTimeline, all_shows_every_event_of_the_log) {
     const EventLog log = losing_events();
     const Timeline timeline = losing_timeline({.all = true});
     EXPECT_EQ(shown_ids(timeline).size(), log.size());
@@ -193,7 +193,7 @@ TEST(MakeTimeline, AllShowsEveryEventOfTheLog) {
     EXPECT_TRUE(timeline.breaks.empty());
 }
 
-TEST(MakeTimeline, WhatHasNoRoomOnOnePageGoesOnOnTheNext) {
+TEST(MakeTimeline, what_has_no_room_on_one_page_goes_on_on_the_next) {
     const std::vector<Timeline> pages =
         make_timelines(losing_events(), losing_run().verdict, {.all = true, .rows_most = 10});
     ASSERT_GT(pages.size(), 3u);
@@ -206,7 +206,7 @@ TEST(MakeTimeline, WhatHasNoRoomOnOnePageGoesOnOnTheNext) {
     }
 }
 
-TEST(MakeTimeline, WhatGivesWayForWantOfRoomIsSaid) {
+TEST(MakeTimeline, what_gives_way_for_want_of_room_is_said) {
     const Timeline timeline = losing_timeline({.rows_most = 12});
     EXPECT_LE(timeline.rows.size(), 12u);
     ASSERT_EQ(timeline.omitted.size(), 1u);
@@ -214,14 +214,14 @@ TEST(MakeTimeline, WhatGivesWayForWantOfRoomIsSaid) {
     EXPECT_EQ(row_of(timeline, 5), timeline.rows.size() - 1);
 }
 
-TEST(MakeTimeline, LanesThatDoLeastGiveWayAndAreNamed) {
+TEST(MakeTimeline, lanes_that_do_least_give_way_and_are_named) {
     const Timeline timeline = losing_timeline({.lanes_most = 5});
     EXPECT_EQ(names(timeline), (std::vector<std::string>{"producer-1", "controller-101", "broker-1",
                                                          "broker-2", "reader-1"}));
     EXPECT_EQ(timeline.omitted, (std::vector<std::string>{"the lanes of broker-3"}));
 }
 
-TEST(MakeTimeline, OfAnEmptyLogThereIsAnEmptyPage) {
+TEST(MakeTimeline, of_an_empty_log_there_is_an_empty_page) {
     const std::vector<Timeline> pages = make_timelines(EventLog(), {});
     ASSERT_EQ(pages.size(), 1u);
     EXPECT_TRUE(pages.front().rows.empty());

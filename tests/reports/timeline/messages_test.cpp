@@ -100,7 +100,7 @@ protected:
     std::optional<Messages> messages_;
 };
 
-TEST_F(MessagesTest, AFollowersAppendCameOfTheLeadersAnswer) {
+TEST_F(MessagesTest, a_followers_append_came_of_the_leaders_answer) {
     send(kLeader, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kLeader, "Fetch", kResponse, 11);
     const std::size_t appended = append(kFollower, model::AppendedBy::kReplication, 5);
@@ -111,20 +111,20 @@ TEST_F(MessagesTest, AFollowersAppendCameOfTheLeadersAnswer) {
     EXPECT_EQ(cause->to, "broker-2");
 }
 
-TEST_F(MessagesTest, AnAnswerFromAnotherThanTheLeaderIsNotTheCause) {
+TEST_F(MessagesTest, an_answer_from_another_than_the_leader_is_not_the_cause) {
     send(kProducerProcess, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kProducerProcess, "Fetch", kResponse, 11);
     EXPECT_FALSE(cause_of(append(kFollower, model::AppendedBy::kReplication, 5)));
 }
 
-TEST_F(MessagesTest, AnAnswerOfLongAgoIsNotTheCause) {
+TEST_F(MessagesTest, an_answer_of_long_ago_is_not_the_cause) {
     send(kLeader, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kLeader, "Fetch", kResponse, 11);
     now_ = now_ + 2000_ms;
     EXPECT_FALSE(cause_of(append(kFollower, model::AppendedBy::kReplication, 5)));
 }
 
-TEST_F(MessagesTest, ABatchTellsByItsChecksumWhichRequestBroughtIt) {
+TEST_F(MessagesTest, a_batch_tells_by_its_checksum_which_request_brought_it) {
     send_batch(5);
     send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     send_batch(6);
@@ -137,7 +137,7 @@ TEST_F(MessagesTest, ABatchTellsByItsChecksumWhichRequestBroughtIt) {
     EXPECT_EQ(cause->id, 21u);
 }
 
-TEST_F(MessagesTest, ABatchAndItsArrivalAreOneRowWithAnArrow) {
+TEST_F(MessagesTest, a_batch_and_its_arrival_are_one_row_with_an_arrow) {
     const std::size_t sent = send_batch(5);
     send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     receive(kLeader, kProducerProcess, "Produce", kRequest, 21);
@@ -153,7 +153,7 @@ TEST_F(MessagesTest, ABatchAndItsArrivalAreOneRowWithAnArrow) {
     EXPECT_TRUE(std::ranges::find(row.more, log_[sent].id) != row.more.end());
 }
 
-TEST_F(MessagesTest, ABatchThatIsSentAgainIsDrawnAsSuch) {
+TEST_F(MessagesTest, a_batch_that_is_sent_again_is_drawn_as_such) {
     send_batch(5, 2);
     send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     receive(kLeader, kProducerProcess, "Produce", kRequest, 21);
@@ -163,7 +163,7 @@ TEST_F(MessagesTest, ABatchThatIsSentAgainIsDrawnAsSuch) {
     EXPECT_EQ(told.arrows.front().fate, Timeline::Fate::kRepeated);
 }
 
-TEST_F(MessagesTest, AMessageThatAFaultDropsIsToldEvenWhenAllHeld) {
+TEST_F(MessagesTest, a_message_that_a_fault_drops_is_told_even_when_all_held) {
     const std::size_t sent = send(kProducerProcess, kLeader, "Produce", kRequest, 21);
     tell(kProducerProcess, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, 21);
     const Timeline told = make_timelines(log_, {}).front();
@@ -172,7 +172,7 @@ TEST_F(MessagesTest, AMessageThatAFaultDropsIsToldEvenWhenAllHeld) {
     EXPECT_EQ(told.arrows.front().sent, log_[sent].id);
 }
 
-TEST_F(MessagesTest, MessagesThatAFaultDropsRepeatedlyAreOneRow) {
+TEST_F(MessagesTest, messages_that_a_fault_drops_repeatedly_are_one_row) {
     for (std::uint64_t id = 21; id < 43; ++id) {
         now_ = now_ + 100_ms;
         send(kFollower, kLeader, "WriteTxnMarkers", kRequest, id);
@@ -184,7 +184,7 @@ TEST_F(MessagesTest, MessagesThatAFaultDropsRepeatedlyAreOneRow) {
     EXPECT_EQ(told.rows[told.arrows.front().to_row].note, "22 times, until 2201.000 ms");
 }
 
-TEST_F(MessagesTest, AnAnswerWithAnErrorIsLabelledWithIt) {
+TEST_F(MessagesTest, an_answer_with_an_error_is_labelled_with_it) {
     send(kLeader, kProducerProcess, "Produce", kResponse, 21, "NOT_LEADER_OR_FOLLOWER");
     tell(kLeader, sim::FrameDropped{sim::RuleId(1), sim::ConnectionId(1), 0}, 21);
     const Timeline told = make_timelines(log_, {}).front();
@@ -192,7 +192,7 @@ TEST_F(MessagesTest, AnAnswerWithAnErrorIsLabelledWithIt) {
     EXPECT_EQ(told.arrows.front().label, "ProduceResponse NOT_LEADER_OR_FOLLOWER");
 }
 
-TEST_F(MessagesTest, AMessageThatLedToSeveralFactsHasOneArrow) {
+TEST_F(MessagesTest, a_message_that_led_to_several_facts_has_one_arrow) {
     send(kLeader, kFollower, "Fetch", kResponse, 11);
     receive(kFollower, kLeader, "Fetch", kResponse, 11);
     append(kFollower, model::AppendedBy::kReplication, 5);
@@ -203,7 +203,7 @@ TEST_F(MessagesTest, AMessageThatLedToSeveralFactsHasOneArrow) {
     EXPECT_EQ(told.rows.size(), 3u);
 }
 
-TEST_F(MessagesTest, MessagesThatNeverArriveAreOneLostArrowWithTheirNumber) {
+TEST_F(MessagesTest, messages_that_never_arrive_are_one_lost_arrow_with_their_number) {
     append(kLeader, model::AppendedBy::kClient, 5);
     now_ = now_ + 1_ms;
     const std::size_t first = send(kFollower, kLeader, "Fetch", kRequest, 31);
@@ -220,7 +220,7 @@ TEST_F(MessagesTest, MessagesThatNeverArriveAreOneLostArrowWithTheirNumber) {
     EXPECT_FALSE(arrow.arrived);
 }
 
-TEST_F(MessagesTest, AMessageThatAFaultDelayedComesFromTheRowWhereItWasSent) {
+TEST_F(MessagesTest, a_message_that_a_fault_delayed_comes_from_the_row_where_it_was_sent) {
     append(kLeader, model::AppendedBy::kClient, 5);
     send(kLeader, kFollower, "Fetch", kResponse, 11);
     tell(kLeader, sim::FrameDelayed{sim::RuleId(1), sim::ConnectionId(1), 230_ms}, 11);

@@ -84,7 +84,7 @@ void answer_reassignment(Teller& teller, std::int64_t at) {
     teller.tell(at, kOperator, model::OperatorAnswered{0, "reassign", "", ""});
 }
 
-TEST(FailedStarts, ABrokerThatShutsDownHasARowAndAConsumerThatEndsHasNone) {
+TEST(FailedStarts, a_broker_that_shuts_down_has_a_row_and_a_consumer_that_ends_has_none) {
     EXPECT_EQ(rows_after([](Teller& teller) {
                   run(teller, 5, kFirstBroker);
                   stop(teller, 100, kFirstBroker);
@@ -93,7 +93,7 @@ TEST(FailedStarts, ABrokerThatShutsDownHasARowAndAConsumerThatEndsHasNone) {
               Rows{"stopped"});
 }
 
-TEST(FailedStarts, RepeatedAttemptsAreOneRow) {
+TEST(FailedStarts, repeated_attempts_are_one_row) {
     EXPECT_EQ(rows_after([](Teller& teller) {
                   run(teller, 5, kFirstBroker);
                   stop(teller, 100, kFirstBroker, sim::Death::kCrash);
@@ -105,7 +105,7 @@ TEST(FailedStarts, RepeatedAttemptsAreOneRow) {
               (Rows{"crash", "stopped; could not start; 3 more attempts until 2500.000 ms"}));
 }
 
-TEST(FailedStarts, AStartThatSucceedsAfterOthersIsShown) {
+TEST(FailedStarts, a_start_that_succeeds_after_others_is_shown) {
     EXPECT_EQ(rows_after([](Teller& teller) {
                   run(teller, 5, kFirstBroker);
                   stop(teller, 100, kFirstBroker, sim::Death::kCrash);
@@ -117,7 +117,7 @@ TEST(FailedStarts, AStartThatSucceedsAfterOthersIsShown) {
               (Rows{"crash", "stopped; could not start", "up"}));
 }
 
-TEST(FailedStarts, ANodeThatHealingLeavesOutIsNotUp) {
+TEST(FailedStarts, a_node_that_healing_leaves_out_is_not_up) {
     EXPECT_EQ(rows_after([](Teller& teller) {
                   run(teller, 5, kFirstBroker);
                   stop(teller, 100, kFirstBroker, sim::Death::kCrash);
@@ -129,7 +129,7 @@ TEST(FailedStarts, ANodeThatHealingLeavesOutIsNotUp) {
               Rows{"crash"});
 }
 
-TEST(FailedStarts, TheEndOfACrashIsShownOnlyIfTheNodeStarts) {
+TEST(FailedStarts, the_end_of_a_crash_is_shown_only_if_the_node_starts) {
     const auto crash_until = [](bool starts) {
         return rows_after([&](Teller& teller) {
             run(teller, 5, kFirstBroker);
@@ -144,7 +144,7 @@ TEST(FailedStarts, TheEndOfACrashIsShownOnlyIfTheNodeStarts) {
     EXPECT_EQ(crash_until(false), Rows{"crash"});
 }
 
-TEST(Reassignments, SayWhenTheyWereComplete) {
+TEST(Reassignments, say_when_they_were_complete) {
     const Rows rows = rows_after([](Teller& teller) {
         const sim::Subject epoch = teller.subject("leader_epoch", "orders-0", 0, 1);
         teller.tell(100, kController101,
@@ -158,7 +158,7 @@ TEST(Reassignments, SayWhenTheyWereComplete) {
                           "ISR {1,2}; the move to {1,2} is complete"}));
 }
 
-TEST(Reassignments, SayThatTheyNeverEnded) {
+TEST(Reassignments, say_that_they_never_ended) {
     const Rows rows = rows_after([](Teller& teller) {
         teller.tell(100, kController101,
                     change("alter_partition_reassignments", {1, 2, 3}, {1, 3}, {2}, {3}),
@@ -168,7 +168,7 @@ TEST(Reassignments, SayThatTheyNeverEnded) {
     EXPECT_EQ(rows.back(), "move accepted; not complete when the run ended");
 }
 
-TEST(ConsumerPositions, AJumpHasARowAndTheFirstPositionHasNone) {
+TEST(ConsumerPositions, a_jump_has_a_row_and_the_first_position_has_none) {
     using model::Offset;
     const Rows rows = rows_after([](Teller& teller) {
         const sim::Subject epoch = teller.subject("leader_epoch", "orders-0", 0, 1);
@@ -183,7 +183,7 @@ TEST(ConsumerPositions, AJumpHasARowAndTheFirstPositionHasNone) {
     EXPECT_EQ(rows, (Rows{"ISR {1}; create topics", "reset to @335; from @58, auto.offset.reset"}));
 }
 
-TEST(RepeatedEvents, AreOneRowUntilAFaultComesBetweenThem) {
+TEST(RepeatedEvents, are_one_row_until_a_fault_comes_between_them) {
     const Rows rows = rows_after(
         [](Teller& teller) {
             const sim::Subject sends = teller.subject("send", "producer-1", 0, 9);
@@ -198,7 +198,7 @@ TEST(RepeatedEvents, AreOneRowUntilAFaultComesBetweenThem) {
                           "attempt failed; TIMEOUT", "attempt failed; TIMEOUT"}));
 }
 
-TEST(SplitBatches, HaveARowBesideTheBatchThatIsSentAtOnce) {
+TEST(SplitBatches, have_a_row_beside_the_batch_that_is_sent_at_once) {
     const Rows rows = rows_after(
         [](Teller& teller) {
             const sim::Subject sends = teller.subject("send", "producer-1", 0, 9);

@@ -32,38 +32,38 @@ std::vector<std::string> lines_of(const std::string& text) {
     return lines;
 }
 
-TEST(TimelineText, OfALostRecordTellsHowItWasLost) {
+TEST(TimelineText, of_a_lost_record_tells_how_it_was_lost) {
     expect_golden("losing.txt", to_text(losing_in_text(), {.legend = true}));
 }
 
-TEST(TimelineText, InAsciiTellsTheSameStoryAsInUnicode) {
+TEST(TimelineText, in_ascii_tells_the_same_story_as_in_unicode) {
     const std::string text = to_text(losing_in_text(), {.ascii = true, .legend = true});
     expect_golden("losing_ascii.txt", text);
     EXPECT_TRUE(
         std::ranges::all_of(text, [](char c) { return c == '\n' || (c >= ' ' && c < 127); }));
 }
 
-TEST(TimelineText, InLittleRoomAbbreviates) {
+TEST(TimelineText, in_little_room_abbreviates) {
     expect_golden("losing_narrow.txt", to_text(losing_in_text(), {.width = 60}));
 }
 
-TEST(TimelineText, OfARunThatHeldTellsOfItsFaults) {
+TEST(TimelineText, of_a_run_that_held_tells_of_its_faults) {
     expect_golden("held.txt",
                   to_text(make_timelines(losing_events(), quiet_run().verdict).front()));
 }
 
-TEST(TimelineText, ShowsWhatBecameOfEachKindOfMessage) {
+TEST(TimelineText, shows_what_became_of_each_kind_of_message) {
     expect_golden("messages.txt", to_text(sample_timeline()));
 }
 
-TEST(TimelineText, OfAPageSaysWhichItIs) {
+TEST(TimelineText, of_a_page_says_which_it_is) {
     const std::vector<Timeline> pages =
         make_timelines(losing_events(), losing_run().verdict, {.rows_most = 2});
     ASSERT_GT(pages.size(), 1u);
     EXPECT_TRUE(to_text(pages[1]).starts_with(fmt::format("page 2 of {}: ", pages.size())));
 }
 
-TEST(TimelineText, KeepsToItsWidth) {
+TEST(TimelineText, keeps_to_its_width) {
     for (const std::size_t width : kWidths) {
         for (const Timeline& timeline : {losing_in_text(), sample_timeline()}) {
             const std::size_t least =
@@ -76,7 +76,7 @@ TEST(TimelineText, KeepsToItsWidth) {
     }
 }
 
-TEST(TimelineText, MermaidShowsTheSameEventsAsText) {
+TEST(TimelineText, mermaid_shows_the_same_events_as_text) {
     expect_golden("losing.mmd", to_mermaid(losing_in_text()));
     expect_golden("messages.mmd", to_mermaid(sample_timeline()));
 }

@@ -26,19 +26,19 @@ std::vector<std::string> heads_of(const Timeline& timeline) {
     return heads;
 }
 
-TEST(TransactionTimeline, ShowsHowALateRequestTearsATransaction) {
+TEST(TransactionTimeline, shows_how_a_late_request_tears_a_transaction) {
     const Timeline timeline = torn_timeline();
     expect_golden("torn.txt", to_text(timeline, {.legend = true}));
     expect_golden("torn.svg", to_svg(lay_out(timeline)));
 }
 
-TEST(TransactionTimeline, HasALaneForTheCoordinatorAndForEachPartition) {
+TEST(TransactionTimeline, has_a_lane_for_the_coordinator_and_for_each_partition) {
     EXPECT_EQ(heads_of(torn_timeline()),
               (std::vector<std::string>{"producer-1", "transaction ledger", "orders-0",
                                         "payments-0", "reader-2"}));
 }
 
-TEST(TransactionTimeline, TheLateRequestNamesTheTransactionThatItWasSentFor) {
+TEST(TransactionTimeline, the_late_request_names_the_transaction_that_it_was_sent_for) {
     const Timeline timeline = torn_timeline();
     const auto late =
         std::ranges::find(timeline.arrows, Timeline::Fate::kDelayed, &Timeline::Arrow::fate);
@@ -54,13 +54,13 @@ TEST(TransactionTimeline, TheLateRequestNamesTheTransactionThatItWasSentFor) {
     EXPECT_EQ(mark(late->to_row, late->to_lane), "decides to commit");
 }
 
-TEST(TransactionTimeline, AStoryAboutRecordsAloneTellsNothingOfTransactions) {
+TEST(TransactionTimeline, a_story_about_records_alone_tells_nothing_of_transactions) {
     const Timeline timeline = torn_timeline({.subjects = {{"records", "orders-0", 12, 13}}});
     EXPECT_TRUE(timeline.periods.empty());
     EXPECT_EQ(std::ranges::count(heads_of(timeline), "transaction ledger"), 0);
 }
 
-TEST(TransactionTimeline, ARunThatHeldIsNotFloodedWithTransactions) {
+TEST(TransactionTimeline, a_run_that_held_is_not_flooded_with_transactions) {
     const Timeline timeline = make_timelines(torn_events(), quiet_run().verdict).front();
     EXPECT_LT(timeline.rows.size(), 5u);
 }

@@ -55,12 +55,12 @@ protected:
     EventLog log;
 };
 
-TEST_F(ZombieController, TheTimelineShowsTheEnsembleTheWatchAndBothControllers) {
+TEST_F(ZombieController, the_timeline_shows_the_ensemble_the_watch_and_both_controllers) {
     const Timeline timeline = make_timelines(log, checkers::Verdict()).front();
     expect_golden("zombie_controller.txt", to_text(timeline, {}));
 }
 
-TEST_F(ZombieController, SessionsAreNamedByTheirProcessAndZxidsAreHexadecimal) {
+TEST_F(ZombieController, sessions_are_named_by_their_process_and_zxids_are_hexadecimal) {
     const Describer describer(log);
     std::string lines;
     for (std::size_t i = 0; i < log.size(); ++i) lines += describer.line(i) + "\n";

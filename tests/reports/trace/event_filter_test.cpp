@@ -17,13 +17,13 @@ std::vector<std::uint64_t> ids(const EventLog& log, const std::vector<std::size_
     return ids;
 }
 
-TEST(EventFilter, NothingAskedForIsAll) {
+TEST(EventFilter, nothing_asked_for_is_all) {
     const EventLog log = losing_events();
     EXPECT_EQ(matching(log, {}).size(), log.size());
     EXPECT_TRUE(matching(EventLog(), {}).empty());
 }
 
-TEST(EventFilter, AllThatIsAskedForMustHold) {
+TEST(EventFilter, all_that_is_asked_for_must_hold) {
     const EventLog log = losing_events();
     using Ids = std::vector<std::uint64_t>;
     EXPECT_EQ(ids(log, matching(log, {.kinds = {"log_truncated", "isr_committed"}})),
@@ -38,7 +38,7 @@ TEST(EventFilter, AllThatIsAskedForMustHold) {
     EXPECT_TRUE(matching(log, {.about = "orders-7"}).empty());
 }
 
-TEST(EventFilter, NeighboursAreTheNearestAboutTheSame) {
+TEST(EventFilter, neighbours_are_the_nearest_about_the_same) {
     const EventLog log = losing_events();
     const Neighbours near = neighbours_of(log, *log.find(sim::EventId(30)), 1);
     EXPECT_EQ(ids(log, near.before), (std::vector<std::uint64_t>{29}));

@@ -16,7 +16,7 @@ std::string end_of(const EventLog& log, std::size_t to) {
     return to == log.size() ? "the end" : milliseconds(log[to].at);
 }
 
-TEST(GroupHistory, KnowsTheGenerationsAndRebalancesOfAGroup) {
+TEST(GroupHistory, knows_the_generations_and_rebalances_of_a_group) {
     const EventLog log = repeating_events();
     const GroupHistory groups(log);
     std::string story;
@@ -31,7 +31,7 @@ TEST(GroupHistory, KnowsTheGenerationsAndRebalancesOfAGroup) {
 )");
 }
 
-TEST(GroupHistory, KnowsWhichConsumerHasWhichPartitions) {
+TEST(GroupHistory, knows_which_consumer_has_which_partitions) {
     const EventLog log = repeating_events();
     const GroupHistory groups(log);
     std::string story;
@@ -82,7 +82,7 @@ private:
     EventLog log_;
 };
 
-TEST(GroupHistory, AGroupHasNoCoordinatorFromItsCrashUntilAnotherAnswers) {
+TEST(GroupHistory, a_group_has_no_coordinator_from_its_crash_until_another_answers) {
     GroupLog log;
     log.add("group_state_changed", "broker-1", "Stable");
     log.add("process_died", "broker-2");
@@ -92,7 +92,7 @@ TEST(GroupHistory, AGroupHasNoCoordinatorFromItsCrashUntilAnotherAnswers) {
     EXPECT_EQ(log.phases(), "0..2 generation 0\n2..3 no coordinator\n3..5 generation 0\n");
 }
 
-TEST(GroupHistory, AllStatesBetweenTwoGenerationsAreOneRebalance) {
+TEST(GroupHistory, all_states_between_two_generations_are_one_rebalance) {
     GroupLog log;
     for (const char* state : {"Stable", "PreparingRebalance", "CompletingRebalance", "Stable",
                               "Assigning", "Reconciling", "Empty"}) {
@@ -103,7 +103,7 @@ TEST(GroupHistory, AllStatesBetweenTwoGenerationsAreOneRebalance) {
               "4..6 rebalance, 2.0 s\n6..7 no members\n");
 }
 
-TEST(GroupHistory, PartitionsAreToldInFewWords) {
+TEST(GroupHistory, partitions_are_told_in_few_words) {
     EXPECT_EQ(partitions_in_words({}), "");
     EXPECT_EQ(partitions_in_words({"orders-2"}), "orders-2");
     EXPECT_EQ(partitions_in_words({"a-b-0", "a-b-1", "a-b-4", "c-7", "c-8", "c-9", "c-10"}),

@@ -111,7 +111,7 @@ constexpr std::string_view kLine =
     R"({"id":1,"t":0,"kind":"host_booted","changed":true,"fact":{"host":3}})"
     "\n";
 
-RC_GTEST_FIXTURE_PROP(TraceReader, WhatIsReadIsWhatWasRecorded, ()) {
+RC_GTEST_FIXTURE_PROP(TraceReader, what_is_read_is_what_was_recorded, ()) {
     sim::Trace trace;
     EventLog recorded;
     const EventRecorder recorder(trace, recorded);
@@ -158,7 +158,7 @@ RC_GTEST_FIXTURE_PROP(TraceReader, WhatIsReadIsWhatWasRecorded, ()) {
     RC_ASSERT(!HasFailure());
 }
 
-TEST_F(TraceReader, AFrameOfRunsHasFewEventsAndGivesTheWantedOnes) {
+TEST_F(TraceReader, a_frame_of_runs_has_few_events_and_gives_the_wanted_ones) {
     sim::Trace trace;
     auto file = sim::TraceFile::create(path_, trace);
     for (std::int64_t send = 0; send < 40'000; send += 8000) {
@@ -179,7 +179,7 @@ TEST_F(TraceReader, AFrameOfRunsHasFewEventsAndGivesTheWantedOnes) {
     EXPECT_EQ(log->number(2, "offset"), 33'004);
 }
 
-TEST_F(TraceReader, ARunWithAWrongCountIsRefused) {
+TEST_F(TraceReader, a_run_with_a_wrong_count_is_refused) {
     for (const char* run :
          {R"("count":1)", R"("count":8193)", R"("count":3,"listed":"key","texts":["a",null])"}) {
         write(fmt::format(R"({{"run":{{{}}},{})", run, kLine.substr(1)));
@@ -188,7 +188,7 @@ TEST_F(TraceReader, ARunWithAWrongCountIsRefused) {
     }
 }
 
-TEST_F(TraceReader, FactsOfTheModelComeBack) {
+TEST_F(TraceReader, facts_of_the_model_come_back) {
     sim::Trace trace;
     EventLog recorded;
     const EventRecorder recorder(trace, recorded);
@@ -210,7 +210,7 @@ TEST_F(TraceReader, FactsOfTheModelComeBack) {
     EXPECT_EQ(read->number(0, "offset"), std::nullopt);
 }
 
-TEST_F(TraceReader, AFileLargerThanAllBuffersIsReadWhole) {
+TEST_F(TraceReader, a_file_larger_than_all_buffers_is_read_whole) {
     write_run(30'000);
     const auto read = read_trace(path_);
     ASSERT_TRUE(read);
@@ -219,17 +219,17 @@ TEST_F(TraceReader, AFileLargerThanAllBuffersIsReadWhole) {
     EXPECT_EQ(read->find(sim::EventId(30'000)), 29'999u);
 }
 
-TEST_F(TraceReader, AFileThatIsNotThereIsNamedAsSuch) {
+TEST_F(TraceReader, a_file_that_is_not_there_is_named_as_such) {
     expect_error(TraceReadError::Cause::kCannotOpen, "No such file or directory");
 }
 
-TEST_F(TraceReader, AFolderIsNoTrace) {
+TEST_F(TraceReader, a_folder_is_no_trace) {
     const auto log = read_trace(folder_);
     ASSERT_FALSE(log);
     EXPECT_EQ(log.error().cause, TraceReadError::Cause::kCannotOpen);
 }
 
-TEST_F(TraceReader, AFileThatIsCutOffSaysAfterWhichLine) {
+TEST_F(TraceReader, a_file_that_is_cut_off_says_after_which_line) {
     write_run(30'000);
     const std::string whole = bytes();
     write_raw(std::string_view(whole).substr(0, whole.size() / 2));
@@ -240,23 +240,23 @@ TEST_F(TraceReader, AFileThatIsCutOffSaysAfterWhichLine) {
     EXPECT_NE(log.error().what.find("after it the file is cut off"), std::string::npos);
 }
 
-TEST_F(TraceReader, AnEmptyFileIsCutOff) {
+TEST_F(TraceReader, an_empty_file_is_cut_off) {
     write_raw("");
     expect_error(TraceReadError::Cause::kDamaged, "line 0: after it the file is cut off");
 }
 
-TEST_F(TraceReader, ALineWithoutItsEndIsCutOff) {
+TEST_F(TraceReader, a_line_without_its_end_is_cut_off) {
     write(fmt::format("{}{}", kLine, kLine.substr(0, 20)));
     expect_error(TraceReadError::Cause::kDamaged, "line 1: after it the file is cut off");
 }
 
-TEST_F(TraceReader, WhatIsNotPackedIsDamaged) {
+TEST_F(TraceReader, what_is_not_packed_is_damaged) {
     write_raw(kLine);
     expect_error(TraceReadError::Cause::kDamaged,
                  "line 0: what follows is damaged (Unknown frame descriptor)");
 }
 
-TEST_F(TraceReader, ALineThatIsNotJsonIsNamed) {
+TEST_F(TraceReader, a_line_that_is_not_json_is_named) {
     write(fmt::format("{}{}\n", kLine, R"({"id":2,"t":oops})"));
     const auto log = read_trace(path_);
     ASSERT_FALSE(log);
@@ -264,19 +264,19 @@ TEST_F(TraceReader, ALineThatIsNotJsonIsNamed) {
     EXPECT_EQ(log.error().line, 2);
 }
 
-TEST_F(TraceReader, IdsThatDoNotRiseAreDamage) {
+TEST_F(TraceReader, ids_that_do_not_rise_are_damage) {
     write(fmt::format("{0}{0}", kLine));
     expect_error(TraceReadError::Cause::kDamaged, "line 2: event 1 after 1: ids have to rise");
 }
 
-TEST_F(TraceReader, AKeyOfAnotherVersionIsSaidToBeOne) {
+TEST_F(TraceReader, a_key_of_another_version_is_said_to_be_one) {
     write(R"({"id":1,"t":0,"mood":"good","kind":"host_booted","changed":true,"fact":{"host":3}})"
           "\n");
     expect_error(TraceReadError::Cause::kVersion,
                  "line 1: a key 'mood'; another version of Assize wrote this trace");
 }
 
-TEST_F(TraceReader, AnEventWithoutItsPartsIsOfAnotherVersion) {
+TEST_F(TraceReader, an_event_without_its_parts_is_of_another_version) {
     write("{\"id\":1,\"kind\":\"host_booted\",\"fact\":{\"host\":3}}\n");
     expect_error(TraceReadError::Cause::kVersion,
                  "line 1: an event without id, t, kind or changed; another version of Assize "

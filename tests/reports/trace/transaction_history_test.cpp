@@ -27,7 +27,7 @@ std::string story_of(const EventLog& log, TransactionHistory::Party party) {
     return story;
 }
 
-TEST(TransactionHistory, KnowsTheTransactionsAsTheProducerWasToldOfThem) {
+TEST(TransactionHistory, knows_the_transactions_as_the_producer_was_told_of_them) {
     EXPECT_EQ(story_of(torn_events(), TransactionHistory::Party::kProducer),
               R"(1000.000 to 1100.000: producer-1: transaction 1, committed
 1100.000 to 2210.000: producer-1: transaction 1, committing
@@ -36,7 +36,7 @@ TEST(TransactionHistory, KnowsTheTransactionsAsTheProducerWasToldOfThem) {
 )");
 }
 
-TEST(TransactionHistory, KnowsThatTheCoordinatorTookOneTransactionForTwo) {
+TEST(TransactionHistory, knows_that_the_coordinator_took_one_transaction_for_two) {
     EXPECT_EQ(story_of(torn_events(), TransactionHistory::Party::kCoordinator),
               R"(1009.000 to 2201.000: transaction ledger: open, committed
 2201.000 to 2205.000: transaction ledger: committing, committing
@@ -47,7 +47,7 @@ TEST(TransactionHistory, KnowsThatTheCoordinatorTookOneTransactionForTwo) {
 )");
 }
 
-TEST(TransactionHistory, KnowsWhichPartitionsCommittedAndWhichAborted) {
+TEST(TransactionHistory, knows_which_partitions_committed_and_which_aborted) {
     EXPECT_EQ(story_of(torn_events(), TransactionHistory::Party::kPartition),
               R"(1011.000 to 2203.000: partition orders-0: open, committed
 3011.000 to 4103.000: partition orders-0: open, committed
@@ -90,7 +90,7 @@ private:
     EventLog log_;
 };
 
-TEST(TransactionHistory, AProducerThatDiesDoesNotKnowTheEndOfItsTransaction) {
+TEST(TransactionHistory, a_producer_that_dies_does_not_know_the_end_of_its_transaction) {
     LedgerLog log;
     log.add("transaction_began", "producer-1");
     log.add("transaction_end_began", "producer-1");
@@ -99,7 +99,7 @@ TEST(TransactionHistory, AProducerThatDiesDoesNotKnowTheEndOfItsTransaction) {
     EXPECT_EQ(log.phases(), "0..1 open\n1..2 open\n3..4 open\n");
 }
 
-TEST(TransactionHistory, AnUnansweredCommitLeavesTheTransactionWithoutAnEnd) {
+TEST(TransactionHistory, an_unanswered_commit_leaves_the_transaction_without_an_end) {
     LedgerLog log;
     log.add("transaction_began", "producer-1");
     log.add("transaction_end_began", "producer-1");
@@ -107,7 +107,7 @@ TEST(TransactionHistory, AnUnansweredCommitLeavesTheTransactionWithoutAnEnd) {
     EXPECT_EQ(log.phases(), "0..1 open\n1..2 open\n");
 }
 
-TEST(TransactionHistory, MorePartitionsDoNotBeginATransactionAnew) {
+TEST(TransactionHistory, more_partitions_do_not_begin_a_transaction_anew) {
     LedgerLog log;
     for (const char* state : {"Ongoing", "Ongoing", "PrepareAbort", "CompleteAbort", "Empty"}) {
         log.add("transaction_state_changed", "broker-1", "to", state);

@@ -10,7 +10,7 @@
 namespace assize::reports {
 namespace {
 
-TEST(Describe, AStoryReadsAsAPersonWouldTellIt) {
+TEST(Describe, a_story_reads_as_a_person_would_tell_it) {
     const EventLog log = losing_events(1);
     const Describer describer(log);
     std::string story;
@@ -45,7 +45,7 @@ TEST(Describe, AStoryReadsAsAPersonWouldTellIt) {
 )");
 }
 
-TEST(Describe, ARoleSaysNothingTwice) {
+TEST(Describe, a_role_says_nothing_twice) {
     EXPECT_EQ(role_beside("broker-1 writes it at 41", "broker-1", "appended @41"),
               "writes it at 41");
     EXPECT_EQ(role_beside("broker-1 crashed", "broker-1", "crashed"), "");
@@ -55,7 +55,7 @@ TEST(Describe, ARoleSaysNothingTwice) {
     EXPECT_EQ(role_beside("the promise", "", "x is acknowledged"), "the promise");
 }
 
-TEST(Describe, AKindWithoutWordsIsToldByItsFields) {
+TEST(Describe, a_kind_without_words_is_told_by_its_fields) {
     EventLog log;
     log.add({.id = sim::EventId(1),
              .at = sim::Instant::origin(),

@@ -37,7 +37,7 @@ std::set<std::string> compared_in(std::string_view when) {
     return fields;
 }
 
-TEST(EventWords, EveryKindOfFactHasASentenceForAllOfItsEvents) {
+TEST(EventWords, every_kind_of_fact_has_a_sentence_for_all_of_its_events) {
     std::set<std::string_view> kinds;
     for (const EventWords& words : all_rows()) {
         if (words.when.empty() && !words.sentence.empty()) kinds.insert(words.kind);
@@ -47,7 +47,7 @@ TEST(EventWords, EveryKindOfFactHasASentenceForAllOfItsEvents) {
     }
 }
 
-TEST(EventWords, NameOnlyFactsAndFieldsThatExist) {
+TEST(EventWords, name_only_facts_and_fields_that_exist) {
     const auto legend = whole_legend();
     for (const EventWords& words : all_rows()) {
         const auto kind = std::ranges::find(legend, words.kind, &sim::LegendEntry::name);
@@ -64,7 +64,7 @@ TEST(EventWords, NameOnlyFactsAndFieldsThatExist) {
     }
 }
 
-TEST(EventWords, RowsOfOneKindStandTogetherAndTheLastAlwaysApplies) {
+TEST(EventWords, rows_of_one_kind_stand_together_and_the_last_always_applies) {
     const std::vector<EventWords> all = all_rows();
     std::set<std::string_view> over;
     for (std::size_t i = 0; i < all.size(); ++i) {
@@ -75,14 +75,14 @@ TEST(EventWords, RowsOfOneKindStandTogetherAndTheLastAlwaysApplies) {
     }
 }
 
-TEST(EventWords, WhatATimelineShowsHasWordsForItsLane) {
+TEST(EventWords, what_a_timeline_shows_has_words_for_its_lane) {
     for (const EventWords& words : all_rows()) {
         EXPECT_TRUE(words.scope == Scope::kNever || !words.lane.empty()) << words.kind;
         EXPECT_TRUE(words.scope == Scope::kNever || words.weight != Weight::kNone) << words.kind;
     }
 }
 
-TEST(EventWords, TheFirstRowThatAppliesIsFound) {
+TEST(EventWords, the_first_row_that_applies_is_found) {
     const EventLog log = losing_events();
     const EventWordsTable table(log);
     const auto crash = log.name_of("process_died");

@@ -27,7 +27,7 @@ Plan plan_with_app(std::uint64_t seed) {
     return plan;
 }
 
-TEST(AimedFaults, AreValidPlansThatAimOnlyAtRequestsThatWereSeen) {
+TEST(AimedFaults, are_valid_plans_that_aim_only_at_requests_that_were_seen) {
     const FaultAims aims = aims_of_pipeline();
     for (std::uint64_t seed = 0; seed < 60; ++seed) {
         Plan plan = with_aimed_faults(plan_with_app(seed), aims);
@@ -48,7 +48,7 @@ TEST(AimedFaults, AreValidPlansThatAimOnlyAtRequestsThatWereSeen) {
     }
 }
 
-TEST(AimedFaults, OfAnyFortySeedsInARowHaveAllKindsMomentsAndLengths) {
+TEST(AimedFaults, of_any_forty_seeds_in_a_row_have_all_kinds_moments_and_lengths) {
     for (const std::uint64_t first : {0ULL, 977ULL, 0xfeed'5eed'41ULL}) {
         std::set<std::string> kinds;
         std::set<std::string> moments;
@@ -69,7 +69,7 @@ TEST(AimedFaults, OfAnyFortySeedsInARowHaveAllKindsMomentsAndLengths) {
     }
 }
 
-TEST(AimedFaults, NeitherDelayRequestsOfTransactionsNorAddToTheScenariosFaultsOfNodes) {
+TEST(AimedFaults, neither_delay_requests_of_transactions_nor_add_to_the_scenarios_faults_of_nodes) {
     FaultAims aims = aims_of_pipeline();
     aims.seen.transactions = {{.transactional_id = "shop"}};
     for (std::uint64_t seed = 0; seed < 100; ++seed) {

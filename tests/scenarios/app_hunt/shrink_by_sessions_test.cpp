@@ -34,7 +34,7 @@ TriedPlan shrunk_with(const std::function<bool(const Plan&, int)>& fails, int se
         {plan}, {.run = run, .has_time = [&](const TriedPlan&, int) { return sessions > 0; }});
 }
 
-TEST(ShrinkBySessions, KeepsTheFaultsAndTheLengthThatAFailureNeeds) {
+TEST(ShrinkBySessions, keeps_the_faults_and_the_length_that_a_failure_needs) {
     const TriedPlan best = shrunk_with([](const Plan& plan, int) {
         return has_fault_for(plan, "pause", 10) && has_fault_for(plan, "crash", 0);
     });
@@ -44,7 +44,7 @@ TEST(ShrinkBySessions, KeepsTheFaultsAndTheLengthThatAFailureNeeds) {
     EXPECT_EQ(best.held_alone, 4);
 }
 
-TEST(ShrinkBySessions, FindsASingleFaultWhoseFirstSessionsHeldByChance) {
+TEST(ShrinkBySessions, finds_a_single_fault_whose_first_sessions_held_by_chance) {
     int sessions = 0;
     const TriedPlan best = shrunk_with([&](const Plan& plan, int) {
         return has_fault_for(plan, "pause", 0) && (plan.faults.size() > 1 || ++sessions > 2);
@@ -53,7 +53,7 @@ TEST(ShrinkBySessions, FindsASingleFaultWhoseFirstSessionsHeldByChance) {
     EXPECT_EQ(best.held_alone, 0);
 }
 
-TEST(ShrinkBySessions, CountsHowOftenAFailureByChanceHappens) {
+TEST(ShrinkBySessions, counts_how_often_a_failure_by_chance_happens) {
     const TriedPlan best = shrunk_with(
         [](const Plan& plan, int nth) { return has_fault_for(plan, "pause", 0) && nth % 2 == 1; });
     EXPECT_EQ(best.plan.faults.size(), 1U);
@@ -61,11 +61,11 @@ TEST(ShrinkBySessions, CountsHowOftenAFailureByChanceHappens) {
     EXPECT_EQ(best.failed, 5);
 }
 
-TEST(ShrinkBySessions, RemovesAllFaultsOfAnApplicationThatAlwaysFails) {
+TEST(ShrinkBySessions, removes_all_faults_of_an_application_that_always_fails) {
     EXPECT_TRUE(shrunk_with([](const Plan&, int) { return true; }).plan.faults.empty());
 }
 
-TEST(ShrinkBySessions, ReturnsTheLatestStepWhenTheTimeIsOver) {
+TEST(ShrinkBySessions, returns_the_latest_step_when_the_time_is_over) {
     const TriedPlan best =
         shrunk_with([](const Plan& plan, int) { return has_fault_for(plan, "pause", 0); }, 6);
     EXPECT_EQ(best.plan.faults.size(), 1U);

@@ -39,7 +39,7 @@ std::string answer_line(const AuditResult& result) {
     return text.substr(0, text.find('\n'));
 }
 
-TEST(AuditReport, TheAnswerIsTheWorstHarmOfTheMostCommonFault) {
+TEST(AuditReport, the_answer_is_the_worst_harm_of_the_most_common_fault) {
     AuditResult result = harmless_audit();
     EXPECT_EQ(answer_line(result), "PASSED: No fault had an impact in 60 runs");
     do_harm(result, 0, Harm::kReadOutage).longest = sim::Duration::seconds(70);
@@ -54,7 +54,7 @@ TEST(AuditReport, TheAnswerIsTheWorstHarmOfTheMostCommonFault) {
     EXPECT_SHOWN(audit_text(result), "The same happens after disk-loss.");
 }
 
-TEST(AuditReport, ACommonFaultComesBeforeARareOneWhoseLossIsStillNamed) {
+TEST(AuditReport, a_common_fault_comes_before_a_rare_one_whose_loss_is_still_named) {
     AuditResult result = harmless_audit();
     result.rows[1].frequency = Frequency::kRare;
     using model::config::Scope;
@@ -70,7 +70,7 @@ TEST(AuditReport, ACommonFaultComesBeforeARareOneWhoseLossIsStillNamed) {
     EXPECT_SHOWN(audit_text(result), "Fix 2: Use sync=1 (now 0), for rare faults only\n");
 }
 
-TEST(AuditReport, RecordsThatCouldNotBeCheckedDoNotLookClean) {
+TEST(AuditReport, records_that_could_not_be_checked_do_not_look_clean) {
     AuditResult result = harmless_audit();
     result.rows[2].unchecked = 1;
     result.rows[2].why_unchecked = "no leader";
@@ -85,7 +85,7 @@ TEST(AuditReport, RecordsThatCouldNotBeCheckedDoNotLookClean) {
     EXPECT_SHOWN(audit_json(result, ""), "\"not_recovered\": 3");
 }
 
-TEST(AuditReport, TheTableFitsTheTerminalWithHarmInEveryColumn) {
+TEST(AuditReport, the_table_fits_the_terminal_with_harm_in_every_column) {
     AuditResult result = harmless_audit();
     result.rows[0].fault = "lagging-follower-then-power-loss";
     for (const Harm harm : kAllHarms) {
@@ -97,7 +97,7 @@ TEST(AuditReport, TheTableFitsTheTerminalWithHarmInEveryColumn) {
     for (std::string line; std::getline(lines, line);) EXPECT_LE(line.size(), 100U) << line;
 }
 
-TEST(AuditReport, TheTerminalHasEachGroupEachImportantNoteAndEachEdit) {
+TEST(AuditReport, the_terminal_has_each_group_each_important_note_and_each_edit) {
     AuditResult result = harmless_audit();
     result.groups.resize(6, result.groups[0]);
     result.groups.back().names = {"last"};
@@ -117,7 +117,7 @@ TEST(AuditReport, TheTerminalHasEachGroupEachImportantNoteAndEachEdit) {
     EXPECT_SHOWN(audit_text(result), "    4\n  In b, add after line 1:\n    5\n  Beware.");
 }
 
-TEST(AuditReport, ARowWithoutAVerdictDoesNotLookClean) {
+TEST(AuditReport, a_row_without_a_verdict_does_not_look_clean) {
     AuditResult result = harmless_audit();
     result.rows[2].runs = 0;
     result.rows[2].undecided = 5;
@@ -130,14 +130,14 @@ TEST(AuditReport, ARowWithoutAVerdictDoesNotLookClean) {
     EXPECT_EQ(answer_line(result), "UNDECIDED: No run ended with a verdict");
 }
 
-TEST(AuditReport, ATopicThatWasNotSimulatedDoesNotLookClean) {
+TEST(AuditReport, a_topic_that_was_not_simulated_does_not_look_clean) {
     AuditResult result = harmless_audit();
     result.topics_left_out = {"ledger"};
     EXPECT_SHOWN(audit_text(result), "These topics were not simulated: ledger.");
     EXPECT_SHOWN(audit_junit(result, {}, ""), "not simulated: 1 topic");
 }
 
-TEST(AuditReport, AFixIsShownOnceWithAllItsCellsAndLines) {
+TEST(AuditReport, a_fix_is_shown_once_with_all_its_cells_and_lines) {
     AuditResult result = harmless_audit();
     const Fix fix{{{model::config::Scope::kBroker, "min.insync.replicas", "1", "2"}},
                   {{Edit::Kind::kReplace, "  ISR: 2", "compose.yml", 7},
@@ -175,7 +175,7 @@ Reproduce:  assize audit compose.yml
                  "It is stale.\n  Workaround: Restart\n  Replay:  assize replay 'my plan.toml'\n");
 }
 
-TEST(AuditReport, NamesOfTheUserBecomeNeitherMarkupNorEscapeSequences) {
+TEST(AuditReport, names_of_the_user_become_neither_markup_nor_escape_sequences) {
     const std::string name = "<i>\x1b[2J\xff{}\"";
     AuditResult result = harmless_audit();
     result.deployment.sources[0].path = result.reproduce = name;
@@ -195,7 +195,7 @@ TEST(AuditReport, NamesOfTheUserBecomeNeitherMarkupNorEscapeSequences) {
     EXPECT_NOT_SHOWN(audit_json(result, "") + audit_junit(result, {Harm::kLost}, ""), "\xff");
 }
 
-TEST(AuditReport, HarmsAreParsedByTheirNames) {
+TEST(AuditReport, harms_are_parsed_by_their_names) {
     EXPECT_EQ(parse_harms("read-outage,lost").value(), (std::set{Harm::kLost, Harm::kReadOutage}));
     EXPECT_EQ(parse_harms("any").value().size(), kAllHarms.size());
     EXPECT_SHOWN(parse_harms("lost,loss").error(), "\"loss\" is not an impact; expected lost, not");

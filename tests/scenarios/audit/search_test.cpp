@@ -31,7 +31,7 @@ Outcome outcome_with_loss() {
     return outcome;
 }
 
-TEST(HarmOfRun, ALossHasItsTopicAndItsCause) {
+TEST(HarmOfRun, a_loss_has_its_topic_and_its_cause) {
     const RunHarm run = harm_of(outcome_with_loss(), {});
     EXPECT_EQ(run.columns[Harm::kLost].cause,
               "2 of 10 acknowledged records were lost: they are in no log");
@@ -39,7 +39,7 @@ TEST(HarmOfRun, ALossHasItsTopicAndItsCause) {
     EXPECT_FALSE(run.has(Harm::kDuplicated));
 }
 
-TEST(HarmOfRun, AnOutageIsHarmOnlyIfItIsLongerThanAFailover) {
+TEST(HarmOfRun, an_outage_is_harm_only_if_it_is_longer_than_a_failover) {
     const auto with_outage = [](sim::Duration length) {
         Outcome outcome = clean_outcome();
         const sim::Instant from = sim::Instant::origin();
@@ -52,7 +52,7 @@ TEST(HarmOfRun, AnOutageIsHarmOnlyIfItIsLongerThanAFailover) {
     EXPECT_TRUE(with_outage(kLongestFailover + sim::Duration::seconds(1)).has(Harm::kReadOutage));
 }
 
-TEST(HarmOfRun, ARunThatProvesNothingIsNotClean) {
+TEST(HarmOfRun, a_run_that_proves_nothing_is_not_clean) {
     EXPECT_TRUE(harm_of(clean_outcome(), {}).has_verdict);
     std::vector<Outcome> outcomes(3, clean_outcome());
     outcomes[0].ending = Outcome::Ending::kOverLimit;
@@ -61,7 +61,7 @@ TEST(HarmOfRun, ARunThatProvesNothingIsNotClean) {
     for (const Outcome& each : outcomes) EXPECT_FALSE(harm_of(each, {}).has_verdict);
 }
 
-TEST(HarmOfRun, AClusterThatDoesNotRecoverIsHarmAndUndecidedDurabilityIsNotClean) {
+TEST(HarmOfRun, a_cluster_that_does_not_recover_is_harm_and_undecided_durability_is_not_clean) {
     Outcome outcome = clean_outcome();
     outcome.doubts = {{.property = "durability.acked-survives", .signature = "", .summary = "why"}};
     EXPECT_FALSE(harm_of(outcome, {}).has_verdict);
@@ -73,7 +73,7 @@ TEST(HarmOfRun, AClusterThatDoesNotRecoverIsHarmAndUndecidedDurabilityIsNotClean
     EXPECT_EQ(run.why_unchecked, "why");
 }
 
-TEST(HarmOfRun, ABugOfKafkaCountsOnlyInTheReleasesThatHaveIt) {
+TEST(HarmOfRun, a_bug_of_kafka_counts_only_in_the_releases_that_have_it) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"marker-compacted-before-copy"};  // 3.9 to 4.4
     const RunHarm affected = harm_of(outcome, {4, 0});
@@ -85,7 +85,7 @@ TEST(HarmOfRun, ABugOfKafkaCountsOnlyInTheReleasesThatHaveIt) {
     EXPECT_FALSE(earlier.has_verdict);
 }
 
-TEST(HarmOfRun, ABugThatWasSeenInAnotherReleaseCountsAndThatIsSaid) {
+TEST(HarmOfRun, a_bug_that_was_seen_in_another_release_counts_and_that_is_said) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"wiped-replica-not-elected"};
     EXPECT_TRUE(
@@ -95,7 +95,7 @@ TEST(HarmOfRun, ABugThatWasSeenInAnotherReleaseCountsAndThatIsSaid) {
     EXPECT_NE(earlier.bugs.at(0).summary.find("not known whether 3.6 has it"), std::string::npos);
 }
 
-TEST(HarmOfRun, ABrokenPromiseWithoutAKnownCauseIsListed) {
+TEST(HarmOfRun, a_broken_promise_without_a_known_cause_is_listed) {
     Outcome outcome = outcome_with_loss();
     outcome.failures = {{.property = "a", .signature = "a-1", .unpromised = "acks=1"}};
     EXPECT_TRUE(harm_of(outcome, {}).bugs.empty());
@@ -105,7 +105,7 @@ TEST(HarmOfRun, ABrokenPromiseWithoutAKnownCauseIsListed) {
     EXPECT_EQ(run.bugs[0].summary, "it broke");
 }
 
-TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
+TEST(PriceOfFix, names_failed_sends_and_new_harm) {
     const RunHarm before{.sent = 1000, .latency = sim::Duration::microseconds(1'500)};
     RunHarm after{.sent = 1000, .unacknowledged = 1, .latency = sim::Duration::microseconds(4'000)};
     after.columns[Harm::kDuplicated].cause = "a retry";
@@ -114,7 +114,7 @@ TEST(PriceOfFix, NamesFailedSendsAndNewHarm) {
               "to 4.0 ms. Failed sends rise from 0% to 1%.");
 }
 
-TEST(PriceOfFix, BeginsWithAnOutageThatIsNewHarm) {
+TEST(PriceOfFix, begins_with_an_outage_that_is_new_harm) {
     const RunHarm before;
     RunHarm after;
     after.columns[Harm::kReadOutage] = {.cause = "no leader",
@@ -125,7 +125,7 @@ TEST(PriceOfFix, BeginsWithAnOutageThatIsNewHarm) {
               "Latency, failed sends and outages were no worse in these runs.");
 }
 
-TEST(SearchOnLastReplica, TwoChangesArePreferredToASyncOfEachWrite) {
+TEST(SearchOnLastReplica, two_changes_are_preferred_to_a_sync_of_each_write) {
     const Deployment deployment =
         read_texts({{"server.properties",
                      "node.id=1\ndefault.replication.factor=3\n"
@@ -151,7 +151,7 @@ TEST(SearchOnLastReplica, TwoChangesArePreferredToASyncOfEachWrite) {
     }
 }
 
-TEST(SearchOnOneNode, TheFixesTogetherGiveAClusterThatRecoversAndCanBeChecked) {
+TEST(SearchOnOneNode, the_fixes_together_give_a_cluster_that_recovers_and_can_be_checked) {
     const Deployment deployment =
         read_texts({{"server.properties",
                      "node.id=1\nprocess.roles=broker\ncontroller.quorum.voters=9@a:1\n"
@@ -213,7 +213,7 @@ protected:
     std::size_t row = 0;
 };
 
-TEST_F(SearchOnLostDisk, TheFixClearsTheSameRunsWithAnyNumberOfWorkers) {
+TEST_F(SearchOnLostDisk, the_fix_clears_the_same_runs_with_any_number_of_workers) {
     std::vector<std::vector<Change>> found;
     for (const int workers : {1, 3}) {
         RowRuns runs(deployment, cluster, 1, workers);
@@ -234,7 +234,7 @@ TEST_F(SearchOnLostDisk, TheFixClearsTheSameRunsWithAnyNumberOfWorkers) {
     }
 }
 
-TEST_F(SearchOnLostDisk, AStoppedSearchIsOutOfTimeAndCanContinue) {
+TEST_F(SearchOnLostDisk, a_stopped_search_is_out_of_time_and_can_continue) {
     RowRuns runs(deployment, cluster, 1, 1);
     run_row(runs);
     FixSearch search(runs);
@@ -245,7 +245,7 @@ TEST_F(SearchOnLostDisk, AStoppedSearchIsOutOfTimeAndCanContinue) {
     EXPECT_EQ(lost().remedy, Cell::Remedy::kFound);
 }
 
-TEST_F(SearchOnLostDisk, TheExampleIsSmallerAndHasTheSameHarmOnTheSameCluster) {
+TEST_F(SearchOnLostDisk, the_example_is_smaller_and_has_the_same_harm_on_the_same_cluster) {
     RowRuns runs(deployment, cluster, 1, 1);
     run_row(runs);
     const PrivateFolder folder = make_private_folder().value();
@@ -263,7 +263,7 @@ TEST_F(SearchOnLostDisk, TheExampleIsSmallerAndHasTheSameHarmOnTheSameCluster) {
     EXPECT_EQ(harm_of(outcome, {}).columns[Harm::kLost].cause, lost().cause);
 }
 
-TEST_F(SearchOnLostDisk, AnInterruptedAuditReturnsRowsWithoutRuns) {
+TEST_F(SearchOnLostDisk, an_interrupted_audit_returns_rows_without_runs) {
     const auto interrupted =
         run_audit(deployment, cluster, {.runs = 20, .interrupted = [] { return true; }});
     ASSERT_TRUE(interrupted);

@@ -26,18 +26,18 @@ std::string rows_of(const std::string& one, const std::string& other) {
     return rows;
 }
 
-TEST(TwoRunsSideBySide, ShareARowForEachEventThatBothHave) {
+TEST(TwoRunsSideBySide, share_a_row_for_each_event_that_both_have) {
     EXPECT_EQ(rows_of("abc", "abc"), "abc");
     EXPECT_EQ(rows_of("abxc", "abyc"), "ab-x+yc");
     EXPECT_EQ(rows_of("", "ab"), "+a+b");
     EXPECT_EQ(rows_of("ab", ""), "-a-b");
 }
 
-TEST(TwoRunsSideBySide, ShareAsManyRowsAsPossible) {
+TEST(TwoRunsSideBySide, share_as_many_rows_as_possible) {
     EXPECT_EQ(rows_of("xabc", "abcx"), "-xabc+x");
 }
 
-TEST(TwoRunsSideBySide, DoNotMixUpEqualWordsOfTwoProcesses) {
+TEST(TwoRunsSideBySide, do_not_mix_up_equal_words_of_two_processes) {
     const std::vector<AlignedRow> rows =
         aligned({{1, "broker-1", "crashed"}}, {{2, "broker-2", "crashed"}});
     ASSERT_EQ(rows.size(), 2u);

@@ -33,19 +33,19 @@ EventLog log_with(const std::vector<std::string>& errors, const std::vector<int>
     return log;
 }
 
-TEST(Differences, OtherIdsOfLeadersAndRepeatedErrorsAreNoDifference) {
+TEST(Differences, other_ids_of_leaders_and_repeated_errors_are_no_difference) {
     EXPECT_THAT(differences(log_with({"A", "B"}, {1, 0, 2, 1}),
                             log_with({"A", "A", "B", "A"}, {3, 3, 0, 1, 3})),
                 ElementsAre(HasSubstr("are those of the model")));
 }
 
-TEST(Differences, ALeaderThatReturnsIsNotAnotherOne) {
+TEST(Differences, a_leader_that_returns_is_not_another_one) {
     EXPECT_THAT(differences(log_with({}, {2, 1, 2, 3, 0, 1}), log_with({}, {2, 1, 2, 3, 0, 3})),
                 ElementsAre("leaders of orders-0: ..., 1, 2, 3, none, 1 on the model; "
                             "..., 1, 2, 3, none, 3 on Kafka"));
 }
 
-TEST(Differences, TheEarliestComesFirstAndErrorsOnOneSideCount) {
+TEST(Differences, the_earliest_comes_first_and_errors_on_one_side_count) {
     EXPECT_THAT(differences(log_with({}, {1, 2}), log_with({"A"}, {1})),
                 ElementsAre("errors of producer-1: none on the model; A on Kafka",
                             "leaders of orders-0: 1, 2 on the model; 1 on Kafka"));

@@ -21,7 +21,7 @@ void loop_without_waiting(const Limits& limits, bool is_interrupted) {
     }
 }
 
-TEST(LimitGuardDeathTest, EndsALoopThatNeverWaits) {
+TEST(LimitGuardDeathTest, ends_a_loop_that_never_waits) {
     EXPECT_EXIT(loop_without_waiting({.wall = sim::Duration::milliseconds(1)}, false),
                 ::testing::ExitedWithCode(2), "reached --max-wall 1ms");
     EXPECT_EXIT(loop_without_waiting({}, true), ::testing::ExitedWithCode(130), "interrupted");
@@ -38,7 +38,7 @@ void work_while_paused() {
     std::_Exit(0);
 }
 
-TEST(LimitGuardDeathTest, LetsWorkEndWhileItIsPaused) {
+TEST(LimitGuardDeathTest, lets_work_end_while_it_is_paused) {
     EXPECT_EXIT(work_while_paused(), ::testing::ExitedWithCode(0), "");
 }
 

@@ -42,13 +42,13 @@ Answer answer_to(const LiveRun& first, const LiveRun& second) {
     return {code, testing::internal::GetCapturedStderr()};
 }
 
-TEST(TwoRunsOfAPlan, ThatAreTheSameAreNoNews) {
+TEST(TwoRunsOfAPlan, that_are_the_same_are_no_news) {
     const Answer answer = answer_to(run_of(2, 7), run_of(2, 7));
     EXPECT_EQ(answer.code, ExitCode::kHeld);
     EXPECT_EQ(answer.errors, "");
 }
 
-TEST(TwoRunsOfAPlan, ThatDifferNameTheFirstEventThatDoes) {
+TEST(TwoRunsOfAPlan, that_differ_name_the_first_event_that_does) {
     const Answer answer = answer_to(run_of(2, 7), run_of(3, 8));
     EXPECT_EQ(answer.code, ExitCode::kNonDeterminism);
     EXPECT_EQ(static_cast<int>(answer.code), 3) << "as the contract says";
@@ -62,7 +62,7 @@ TEST(TwoRunsOfAPlan, ThatDifferNameTheFirstEventThatDoes) {
               std::string::npos);
 }
 
-TEST(TwoRunsOfAPlan, ThatDifferInTheirHashesAloneDifferToo) {
+TEST(TwoRunsOfAPlan, that_differ_in_their_hashes_alone_differ_too) {
     const Answer answer = answer_to(run_of(2, 7), run_of(2, 8));
     EXPECT_EQ(answer.code, ExitCode::kNonDeterminism);
     EXPECT_NE(answer.errors.find("their trace hashes differ"), std::string::npos);

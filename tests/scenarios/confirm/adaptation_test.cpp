@@ -21,7 +21,7 @@ Plan plan_named(const std::string& name) {
     return plan_of(scenario, scenario.seed);
 }
 
-TEST(Adaptation, FindsTheLossAndAControlInWhichTheLeaderGetsItsMetadata) {
+TEST(Adaptation, finds_the_loss_and_a_control_in_which_the_leader_gets_its_metadata) {
     const Adaptation adapted = adapt(plan_named("stale_min_isr"), "x.toml").value();
     EXPECT_THAT(to_words(adapted.anomaly), testing::StartsWith("lost-write ("));
     EXPECT_EQ(adapted.shown, kRehearsals);
@@ -31,7 +31,7 @@ TEST(Adaptation, FindsTheLossAndAControlInWhichTheLeaderGetsItsMetadata) {
     EXPECT_EQ(run(adapted.control->plan).verdict.result, checkers::Result::kHeld);
 }
 
-TEST(Adaptation, StretchesAPlanThatSlowRestartsDefeat) {
+TEST(Adaptation, stretches_a_plan_that_slow_restarts_defeat) {
     const Plan plan = plan_named("tombstone_compacted_before_copy");
     const Adaptation adapted = adapt(plan, "x.toml").value();
     int unchanged = 0;
@@ -41,19 +41,19 @@ TEST(Adaptation, StretchesAPlanThatSlowRestartsDefeat) {
     EXPECT_THAT(adapted.changes, Contains(HasSubstr("restart")));
 }
 
-TEST(Adaptation, RefusesAPowerLossButNoTrigger) {
+TEST(Adaptation, refuses_a_power_loss_but_no_trigger) {
     EXPECT_EQ(adapt(plan_named("power_loss_all"), "x.toml").error().kind, Obstacle::Kind::kRefused);
     const Plan plan = plan_named("static_member_skips_second_round");
     EXPECT_FALSE(real::refusals_of(plan, "x.toml").empty());
     EXPECT_TRUE(real::refusals_of(adapt(plan, "x.toml").value().plan, "x.toml").empty());
 }
 
-TEST(Adaptation, HasNothingToSeeInARunThatHolds) {
+TEST(Adaptation, has_nothing_to_see_in_a_run_that_holds) {
     EXPECT_EQ(adapt(plan_named("idempotent_retries"), "x.toml").error().kind,
               Obstacle::Kind::kNothingToSee);
 }
 
-TEST(VisibleTriggers, BeginTheFaultAtTheSameMomentOfTheModel) {
+TEST(VisibleTriggers, begin_the_fault_at_the_same_moment_of_the_model) {
     const Plan plan = plan_named("static_member_skips_second_round");
     const ChangedPlan by_message = with_visible_triggers(plan, Substitute::kMessage);
     EXPECT_EQ(std::get<AtEvent>(by_message.plan.faults[0].begins).when.fields.at("api"),
@@ -64,7 +64,7 @@ TEST(VisibleTriggers, BeginTheFaultAtTheSameMomentOfTheModel) {
     EXPECT_EQ(run(by_time.plan).verdict.result, checkers::Result::kHeld);
 }
 
-TEST(StretchedTimes, PostponeAllThatFollowsARestart) {
+TEST(StretchedTimes, postpone_all_that_follows_a_restart) {
     Plan plan = plan_named("stale_min_isr");
     plan.faults = {{.action = fault::Crash{"broker-1"}, .begins = AtTime{0_s}, .lasts = 2_s},
                    {.action = fault::Pause{"broker-2"}, .begins = AtTime{5_s}, .lasts = 3_s}};
@@ -77,7 +77,7 @@ TEST(StretchedTimes, PostponeAllThatFollowsARestart) {
     EXPECT_EQ(later.phases.faults, 30_s + kJvmStartMost);
 }
 
-TEST(StretchedTimes, AreOrdinaryPlanFiles) {
+TEST(StretchedTimes, are_ordinary_plan_files) {
     for (const char* name : {"coordinator_loses_decision", "late_write_joins_next_transaction",
                              "markers_skipped_at_failover", "late_join_heartbeat"}) {
         for (const ChangedPlan& each : stretchings_of(with_visible_triggers(plan_named(name)))) {

@@ -18,6 +18,7 @@ assize_test(
   zookeeper_test.cpp
   DEPENDS
   assize::scenarios
-  nlohmann_json::nlohmann_json)
+  nlohmann_json::nlohmann_json
+  SLOW "JsonSchema.knows_all_keys_*")
 target_compile_definitions(scenarios_file_test
                            PRIVATE ASSIZE_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")

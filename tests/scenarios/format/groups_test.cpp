@@ -41,7 +41,7 @@ Plan plan_with(const std::string& text, std::uint64_t seed = 1) {
     return plan_of(scenario.value_or(Scenario{}), seed);
 }
 
-TEST(Groups, HaveMembersThatCommitAutomaticallyUnlessTheySayOtherwise) {
+TEST(Groups, have_members_that_commit_automatically_unless_they_say_otherwise) {
     const Plan plan = plan_with(with_consumer("topics = [\"orders\"]\ngroup = \"billing\""));
     ASSERT_EQ(plan.consumers.size(), 1u);
     EXPECT_EQ(plan.consumers[0].membership, MembershipPlan{.group = "billing"});
@@ -50,7 +50,7 @@ TEST(Groups, HaveMembersThatCommitAutomaticallyUnlessTheySayOtherwise) {
     EXPECT_EQ(settings.at("enable.auto.commit"), "true");
 }
 
-TEST(Groups, HaveMembersThatJoinAndLeaveEachAtItsTime) {
+TEST(Groups, have_members_that_join_and_leave_each_at_its_time) {
     const Plan plan = plan_with(
         with_consumer("pattern = \"ord.*\"\ngroup = \"billing\"\ncount = 2\ncommit = \"after\"\n"
                       "processing = \"2ms\"\nconcurrent = true\njoins = [\"1s\", \"2s\"]\n"
@@ -71,7 +71,7 @@ TEST(Groups, HaveMembersThatJoinAndLeaveEachAtItsTime) {
     EXPECT_EQ(read_plan(to_toml(plan), "plan.toml")->consumers, plan.consumers);
 }
 
-TEST(Groups, GiveEachOfSeveralStaticMembersAnIdOfItsOwn) {
+TEST(Groups, give_each_of_several_static_members_an_id_of_its_own) {
     const std::string member =
         "topics = [\"orders\"]\ngroup = \"billing\"\nconfig = { \"group.instance.id\" = \"w\" }";
     EXPECT_EQ(plan_with(with_consumer(member)).consumers[0].config.at("group.instance.id"), "w");
@@ -80,7 +80,7 @@ TEST(Groups, GiveEachOfSeveralStaticMembersAnIdOfItsOwn) {
     EXPECT_EQ(plan.consumers[1].config.at("group.instance.id"), "w-2");
 }
 
-TEST(Groups, HaveMembersThatARandomTargetCanMean) {
+TEST(Groups, have_members_that_a_random_target_can_mean) {
     std::set<Target> members;
     for (std::uint64_t seed = 0; seed < 20; ++seed) {
         const Plan plan = plan_with(with_fault("pause = \"random member of billing\""), seed);
@@ -89,7 +89,7 @@ TEST(Groups, HaveMembersThatARandomTargetCanMean) {
     EXPECT_EQ(members, (std::set<Target>{"consumer-1", "consumer-2"}));
 }
 
-TEST(Groups, AreRefusedWithoutTopicsOrWithTwoWaysToNameThem) {
+TEST(Groups, are_refused_without_topics_or_with_two_ways_to_name_them) {
     EXPECT_EQ(refusal_of(with_consumer("group = \"billing\"")),
               "s.toml:11:1: a member of a group needs 'topics' (an array of names) or 'pattern' (a "
               "regular expression)\n");
@@ -103,7 +103,7 @@ TEST(Groups, AreRefusedWithoutTopicsOrWithTwoWaysToNameThem) {
               "s.toml:12:9: expected the name of a group in quotes, found ''\n");
 }
 
-TEST(Groups, AreRefusedWithACommitThatThereIsNot) {
+TEST(Groups, are_refused_with_a_commit_that_there_is_not) {
     EXPECT_EQ(
         refusal_of(
             with_consumer("group = \"billing\"\ntopics = [\"orders\"]\ncommit = \"afterwards\"")),
@@ -114,13 +114,13 @@ TEST(Groups, AreRefusedWithACommitThatThereIsNot) {
               "`offsets` in [[pipeline]], determines when offsets are committed\n");
 }
 
-TEST(Groups, AreMissingWhereKeysOfMembersAre) {
+TEST(Groups, are_missing_where_keys_of_members_are) {
     EXPECT_EQ(refusal_of(with_consumer("topics = [\"orders\"]\ncommit = \"after\"")),
               "s.toml:13:10: 'commit' is only allowed for members of a group: the key 'group' is "
               "missing\n");
 }
 
-TEST(Groups, AreRefusedWithTimesThatDoNotFit) {
+TEST(Groups, are_refused_with_times_that_do_not_fit) {
     const auto member = [](const std::string& times) {
         return refusal_of(
             with_consumer("group = \"billing\"\ntopics = [\"orders\"]\ncount = 3\n" + times));
@@ -134,7 +134,7 @@ TEST(Groups, AreRefusedWithTimesThatDoNotFit) {
               "s.toml:16:10: a consumer leaves after it has joined\n");
 }
 
-TEST(Groups, AreTargetsOnlyIfThereAreSuch) {
+TEST(Groups, are_targets_only_if_there_are_such) {
     EXPECT_EQ(refusal_of(with_fault("crash = \"coordinator(billing)\"")), "");
     EXPECT_EQ(refusal_of(with_fault("crash = \"member(billing, 1)\"")), "");
     EXPECT_EQ(refusal_of(with_fault("crash = \"leader(__consumer_offsets-49)\"")), "");
@@ -152,7 +152,7 @@ TEST(Groups, AreTargetsOnlyIfThereAreSuch) {
         "s.toml:24:9: there is no group 'billing'; no [[consumer]] has the key 'group'\n");
 }
 
-TEST(Groups, CanBeReadAndTheirMembersSlowed) {
+TEST(Groups, can_be_read_and_their_members_slowed) {
     EXPECT_EQ(refusal_of(with_fault("read_offsets = { group = \"billing\", every = \"20ms\" }")),
               "");
     EXPECT_EQ(refusal_of(with_fault("read_offsets = \"billing\"")), "");

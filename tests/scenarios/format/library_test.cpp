@@ -9,7 +9,7 @@ namespace assize::scenarios {
 
 namespace {
 
-TEST(ScenarioLibrary, IsReadWithoutAnError) {
+TEST(ScenarioLibrary, is_read_without_an_error) {
     ASSERT_GE(library_files().size(), 27u);
     for (const auto& path : library_files()) {
         const auto scenario = read_scenario(text_of(path), path.string());
@@ -20,7 +20,7 @@ TEST(ScenarioLibrary, IsReadWithoutAnError) {
     }
 }
 
-TEST(ScenarioLibrary, IsReadOrRefusedWhereverItIsCutOffOrSpoilt) {
+TEST(ScenarioLibrary, is_read_or_refused_wherever_it_is_cut_off_or_spoilt) {
     for (const auto& path : library_files()) {
         const std::string text = text_of(path);
         for (std::size_t at = 0; at < text.size(); at += 61) {
@@ -35,7 +35,7 @@ TEST(ScenarioLibrary, IsReadOrRefusedWhereverItIsCutOffOrSpoilt) {
     }
 }
 
-TEST(ScenarioLibrary, MakesPlansThatComeBackFromTheirFiles) {
+TEST(ScenarioLibrary, makes_plans_that_come_back_from_their_files) {
     for (const auto& path : library_files()) {
         const auto scenario = read_scenario(text_of(path), path.string());
         ASSERT_TRUE(scenario) << to_string(scenario.error());

@@ -30,7 +30,7 @@ Scenario small_with(const std::string& more) {
     return scenario_of(small_scenario() + more);
 }
 
-TEST(PlanOfAScenario, SendsAboutAsOftenAsItSays) {
+TEST(PlanOfAScenario, sends_about_as_often_as_it_says) {
     const Plan plan = plan_of(small_with(""), 1);
     ASSERT_EQ(plan.producers.size(), 2u);
     std::set<std::string> keys;
@@ -45,7 +45,7 @@ TEST(PlanOfAScenario, SendsAboutAsOftenAsItSays) {
     EXPECT_NE(plan.producers[0].sends, plan.producers[1].sends);
 }
 
-TEST(PlanOfAScenario, SendsRegularlyWhenItSaysSo) {
+TEST(PlanOfAScenario, sends_regularly_when_it_says_so) {
     const Plan plan = plan_of(small_with("[[producer]]\ntopic = \"orders\"\nevery = \"10ms\"\n"
                                          "records = 5\npartition = 2\n"),
                               1);
@@ -57,7 +57,7 @@ TEST(PlanOfAScenario, SendsRegularlyWhenItSaysSo) {
     EXPECT_EQ(sends[0].partition, 2);
 }
 
-TEST(PlanOfAScenario, HasTheDefaultsOfTheReleaseThatItNames) {
+TEST(PlanOfAScenario, has_the_defaults_of_the_release_that_it_names) {
     const Plan plan = plan_of(scenario_of("[cluster]\ndefaults = \"3.9\"\n[[topic]]\nname = \"t\"\n"
                                           "[[producer]]\ntopic = \"t\"\nrate = 1\n[[producer]]\n"
                                           "topic = \"t\"\nrate = 1\nconfig = { linger.ms = 7 }\n"),
@@ -70,7 +70,7 @@ TEST(PlanOfAScenario, HasTheDefaultsOfTheReleaseThatItNames) {
     EXPECT_EQ(plan_of(small_with(""), 1).cluster.settings.count("metadata.recovery.strategy"), 0u);
 }
 
-TEST(PlanOfAScenario, ChangesNothingElsewhereWhenAFaultIsAdded) {
+TEST(PlanOfAScenario, changes_nothing_elsewhere_when_a_fault_is_added) {
     const std::string more = "[[fault]]\nat = \"2s\"\npause = \"random broker\"\n";
     const Plan one = plan_of(small_with(more), 3);
     const Plan two = plan_of(small_with(more + more), 3);
@@ -78,7 +78,7 @@ TEST(PlanOfAScenario, ChangesNothingElsewhereWhenAFaultIsAdded) {
     EXPECT_EQ(one.faults.at(1).action, two.faults.at(1).action);
 }
 
-TEST(PlanOfAScenario, NamesWhomRandomTargetsMean) {
+TEST(PlanOfAScenario, names_whom_random_targets_mean) {
     std::set<Target> brokers;
     for (std::uint64_t seed = 0; seed < 50; ++seed) {
         const Plan plan = plan_of(
@@ -98,7 +98,7 @@ TEST(PlanOfAScenario, NamesWhomRandomTargetsMean) {
     EXPECT_EQ(brokers, (std::set<Target>{"broker-1", "broker-2", "broker-3"}));
 }
 
-TEST(PlanOfAScenario, DrawsRandomFaultsThatKeepWithinTheirBounds) {
+TEST(PlanOfAScenario, draws_random_faults_that_keep_within_their_bounds) {
     const Scenario scenario = small_with(
         "[[random_faults]]\nevery = \"100ms\"\nfor = [\"200ms\", \"400ms\"]\nat_once = 2\n"
         "targets = [\"random node\", \"leader(orders-0)\"]\n"
@@ -146,7 +146,7 @@ std::vector<std::string> possible_in(std::string_view cluster, std::vector<std::
     return names;
 }
 
-TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
+TEST(PlanOfAScenario, can_be_read_with_any_random_fault_in_any_cluster) {
     for (const char* cluster :
          {"brokers = 1, roles = 'combined'", "brokers = 2, roles = 'combined'",
           "brokers = 1, controllers = 1", "brokers = 1, zookeepers = 1"}) {
@@ -169,7 +169,7 @@ TEST(PlanOfAScenario, CanBeReadWithAnyRandomFaultInAnyCluster) {
     }
 }
 
-TEST(PlanOfAScenario, HasAFewLinesForAMonthOfTrafficAndComesBackFromThem) {
+TEST(PlanOfAScenario, has_a_few_lines_for_a_month_of_traffic_and_comes_back_from_them) {
     const Plan plan = plan_of(scenario_of("topic = [{ name = 't', partitions = 20000 }]\n"
                                           "producer = [{ topic = 't', rate = 1000000, keys = 9 }]\n"
                                           "phases = { warm_up = '0s', faults = '30d' }\n"),
@@ -179,7 +179,7 @@ TEST(PlanOfAScenario, HasAFewLinesForAMonthOfTrafficAndComesBackFromThem) {
     EXPECT_TRUE(read_plan(to_toml(plan), "plan.toml").value() == plan);
 }
 
-TEST(PlanOfAScenario, BeginsARuleWithTheSendsOfAShorterListEvenInAReseededRun) {
+TEST(PlanOfAScenario, begins_a_rule_with_the_sends_of_a_shorter_list_even_in_a_reseeded_run) {
     for (const std::string pace : {"rate = 100", "every = '10ms'"}) {
         const std::string text = "topic = [{ name = 't' }]\nproducer = [{ topic = 't', keys = 9, " +
                                  pace + ", starts = '1s' }]\n";
@@ -197,7 +197,7 @@ TEST(PlanOfAScenario, BeginsARuleWithTheSendsOfAShorterListEvenInAReseededRun) {
     }
 }
 
-TEST(PlanOfAScenario, IsRefusedWithARuleThatHasNoPace) {
+TEST(PlanOfAScenario, is_refused_with_a_rule_that_has_no_pace) {
     std::string text = to_toml(plan_of(
         scenario_of("topic = [{ name = 't' }]\nproducer = [{ topic = 't', rate = 9999 }]"), 1));
     text.replace(text.find("rate = 9999"), 4, "keys");
@@ -206,13 +206,13 @@ TEST(PlanOfAScenario, IsRefusedWithARuleThatHasNoPace) {
     EXPECT_EQ(back.error().at(0).message, "a rule needs either 'rate' or 'every'");
 }
 
-TEST(PlanOfAScenario, IsNotDrawnWithFaultsOfAHuntThatNeedAMissingTopic) {
+TEST(PlanOfAScenario, is_not_drawn_with_faults_of_a_hunt_that_need_a_missing_topic) {
     const auto scenario = read_scenario("hunt = { faults = ['reassign'] }", "s.toml");
     ASSERT_FALSE(scenario);
     EXPECT_EQ(to_string(scenario.error()), "s.toml:1:19: some of these kinds need a [[topic]]\n");
 }
 
-TEST(PlanOfAScenario, HealsACoreThatCanKeepThePromises) {
+TEST(PlanOfAScenario, heals_a_core_that_can_keep_the_promises) {
     std::set<std::vector<Target>> cores;
     for (std::uint64_t seed = 0; seed < 50; ++seed) {
         std::string text = small_scenario();
@@ -232,7 +232,7 @@ TEST(PlanOfAScenario, HealsACoreThatCanKeepThePromises) {
     EXPECT_EQ(cores.size(), 9u) << "each pair of brokers with each pair of controllers";
 }
 
-TEST(PlanOfAScenario, GivesNodesWhatTheClusterHasAndWhatIsTheirOwn) {
+TEST(PlanOfAScenario, gives_nodes_what_the_cluster_has_and_what_is_their_own) {
     const Plan plan = plan_of(scenario_of("[cluster]\nbrokers = 2\nracks = [\"a\", \"b\"]\n"
                                           "[cluster.disk]\ncapacity = \"1GiB\"\n"
                                           "[cluster.nodes.broker-2]\nrack = \"c\"\n"

@@ -24,7 +24,7 @@ std::string errors_of_racks(const std::string& text) {
     return scenario ? "" : to_string(scenario.error());
 }
 
-TEST(Racks, GoInTurnToEachKindOfNodeAndAConsumerIsInItsClientRack) {
+TEST(Racks, go_in_turn_to_each_kind_of_node_and_a_consumer_is_in_its_client_rack) {
     const std::string clients = R"(
         topic = [{ name = "t" }]
         producer = [{ topic = "t", rate = 1, host.rack = "c" }, { topic = "t", rate = 1 }]
@@ -44,7 +44,7 @@ TEST(Racks, GoInTurnToEachKindOfNodeAndAConsumerIsInItsClientRack) {
     EXPECT_EQ(format::racks_by_host(plan_of(with_racks(clients + ensemble), 1)), zookeeper);
 }
 
-TEST(Racks, ThatDoNotExistAreRefusedAtTheirPlace) {
+TEST(Racks, that_do_not_exist_are_refused_at_their_place) {
     const std::string two = "cluster.racks = ['a', 'b']\n";
     EXPECT_EQ(errors_of_racks(two + "fault = [{ at = '1s', crash = ['broker-1', 'rack(c)'] }]"),
               "s.toml:2:44: there is no rack 'c'; there are a, b\n");
@@ -60,7 +60,7 @@ TEST(Racks, ThatDoNotExistAreRefusedAtTheirPlace) {
               "s.toml:1:31: expected an array of at least 1, found 0\n");
 }
 
-TEST(TargetLists, HaveDifferentRandomTargetsAndAreWrittenAsArrays) {
+TEST(TargetLists, have_different_random_targets_and_are_written_as_arrays) {
     const Scenario scenario = with_racks(
         "cluster.racks = ['a', 'b']\nfault = [{ at = '1s', wipe = ['random rack', 'random rack'] "
         "}]");
@@ -73,7 +73,7 @@ TEST(TargetLists, HaveDifferentRandomTargetsAndAreWrittenAsArrays) {
 }
 
 // All kinds of random faults with all kinds of targets, on the smallest clusters.
-TEST(DrawnPlans, CanBeReadAgainWhateverTheClusterAndTheTarget) {
+TEST(DrawnPlans, can_be_read_again_whatever_the_cluster_and_the_target) {
     const std::string common = R"x(
         topic = [{ name = "t", replication_factor = 1 }]
         producer = [{ topic = "t", rate = 1, records = 1, host.rack = "c" }]

@@ -32,11 +32,11 @@ std::string plan_refusal(std::string_view text) {
     return plan ? "" : to_string(plan.error());
 }
 
-TEST(Refusals, AreNoneForAScenarioThatIsFine) {
+TEST(Refusals, are_none_for_a_scenario_that_is_fine) {
     EXPECT_EQ(refusal(small_scenario()), "");
 }
 
-TEST(Refusals, GiveJavasNameForAKeyOfLibrdkafka) {
+TEST(Refusals, give_javas_name_for_a_key_of_librdkafka) {
     const auto of_key = [](const std::string& key) {
         return refusal(small_scenario(), std::vector{"producer.0.config." + key + "=1"});
     };
@@ -47,7 +47,7 @@ TEST(Refusals, GiveJavasNameForAKeyOfLibrdkafka) {
                     .ends_with("did you mean buffer.memory, with 1024 times the value?\n"));
 }
 
-TEST(Refusals, NameThePlaceOfASyntaxError) {
+TEST(Refusals, name_the_place_of_a_syntax_error) {
     EXPECT_EQ(refusal("title = \"a\nseed = 1\n"),
               "s.toml:1:11: Error while parsing string: unescaped control characters other than "
               "TAB (U+0009) are explicitly prohibited\n");
@@ -60,7 +60,7 @@ TEST(Refusals, NameThePlaceOfASyntaxError) {
               "s.toml:17:9: Error while parsing table header: expected ']', saw '\\n'\n");
 }
 
-TEST(Refusals, SayWhichFeaturesAndLevelsThereAre) {
+TEST(Refusals, say_which_features_and_levels_there_are) {
     const auto with_feature = [](const std::string& line) {
         return refusal("[cluster.features]\n" + line + "\n" + small_scenario());
     };
@@ -79,7 +79,7 @@ TEST(Refusals, SayWhichFeaturesAndLevelsThereAre) {
               "eligible.leader.replicas.version, transaction.version\n");
 }
 
-TEST(Refusals, AreTextsThatSayNothing) {
+TEST(Refusals, are_texts_that_say_nothing) {
     EXPECT_EQ(refusal(""),
               "s.toml:1:1: the file says nothing; expected a scenario: [cluster], [[topic]], "
               "[[producer]], [[fault]] and so on\n");
@@ -89,13 +89,13 @@ TEST(Refusals, AreTextsThatSayNothing) {
     EXPECT_EQ(plan_refusal(""), "plan.toml:1:1: the file is empty; expected a plan\n");
 }
 
-TEST(Refusals, AreTextsThatAreNotUtf8) {
+TEST(Refusals, are_texts_that_are_not_utf8) {
     EXPECT_EQ(refusal("title = \"\xC3\x28\"\n"),
               "s.toml:1:9: Encountered invalid utf-8 sequence\n");
     EXPECT_EQ(refusal("\xFF\xFE[\0"), "s.toml:1:1: Encountered invalid utf-8 sequence\n");
 }
 
-TEST(Refusals, SuggestTheKeyThatWasMeant) {
+TEST(Refusals, suggest_the_key_that_was_meant) {
     EXPECT_EQ(refusal(with("[cluster]\nbrokrs = 3\n")),
               "s.toml:23:1: unknown key 'brokrs' (did you mean brokers?)\n");
     EXPECT_EQ(refusal(with("[phasis]\n")),
@@ -110,7 +110,7 @@ TEST(Refusals, SuggestTheKeyThatWasMeant) {
         "transactional_id, records_per_transaction, abort_ratio, timestamps, sends, resend\n");
 }
 
-TEST(Refusals, ComeAllAtOnceInTheOrderOfTheFile) {
+TEST(Refusals, come_all_at_once_in_the_order_of_the_file) {
     EXPECT_EQ(refusal(R"(titel = "x"
 [cluster]
 brokers = 0
@@ -135,7 +135,7 @@ crash = "leader"
               "\"250ms\", found '5 parsecs'\n");
 }
 
-TEST(Refusals, OfAKeyOfKafkaHideNothingElse) {
+TEST(Refusals, of_a_key_of_kafka_hide_nothing_else) {
     EXPECT_EQ(refusal(R"([cluster.config]
 broker.sesion.timeout.ms = 2000
 [[topic]]
@@ -157,7 +157,7 @@ crash = "broker-4"
               "broker-3\n");
 }
 
-TEST(Refusals, SayWhatIsExpectedInsteadOfAWrongType) {
+TEST(Refusals, say_what_is_expected_instead_of_a_wrong_type) {
     EXPECT_EQ(refusal(with("rate = 20", "rate = \"20\"")),
               "s.toml:8:8: expected a whole number from 1 to 10000000, found '20'\n");
     EXPECT_EQ(refusal(with("rate = 20", "rate = 2.5")),
@@ -172,7 +172,7 @@ TEST(Refusals, SayWhatIsExpectedInsteadOfAWrongType) {
               "s.toml:1:9: expected a text in quotes, found a date or time\n");
 }
 
-TEST(Refusals, AreDurationsAndSizesThatAreNone) {
+TEST(Refusals, are_durations_and_sizes_that_are_none) {
     EXPECT_EQ(refusal(with("\"2s\"", "\"2 sec\"")),
               "s.toml:21:7: expected a duration in quotes with a unit (ns us ms s m h d), such as "
               "\"250ms\", found '2 sec'\n");
@@ -197,7 +197,7 @@ TEST(Refusals, AreDurationsAndSizesThatAreNone) {
               "s.toml:23:11: expected [minimum, maximum], found 3ms before 1ms\n");
 }
 
-TEST(Refusals, AreNumbersThatAreTooLarge) {
+TEST(Refusals, are_numbers_that_are_too_large) {
     EXPECT_EQ(
         refusal(with("rate = 20", "rate = 1000000000000000000")),
         "s.toml:8:8: expected a whole number from 1 to 10000000, found 1000000000000000000\n");
@@ -214,7 +214,7 @@ TEST(Refusals, AreNumbersThatAreTooLarge) {
               "s.toml:23:9: these would be 8640000 faults; a run has at most 10000\n");
 }
 
-TEST(Refusals, AreContradictionsOfAFault) {
+TEST(Refusals, are_contradictions_of_a_fault) {
     EXPECT_EQ(refusal(with("crash = \"leader(orders-0)\"", "note = \"nothing\"")),
               "s.toml:18:1: the fault has no action; expected one of crash, power_loss, wipe, "
               "pause, shut_down, expire_session, cut, partition, ring, slow_link, stall, refuse, "
@@ -244,7 +244,7 @@ TEST(Refusals, AreContradictionsOfAFault) {
               "s.toml:20:13: a slow link needs 'by' or 'bandwidth_divisor', or both\n");
 }
 
-TEST(Refusals, AreTargetsThatThereAreNot) {
+TEST(Refusals, are_targets_that_there_are_not) {
     const auto crash = [](const std::string& target) {
         return refusal(with("\"leader(orders-0)\"", "\"" + target + "\""));
     };
@@ -273,7 +273,7 @@ TEST(Refusals, AreTargetsThatThereAreNot) {
               "s.toml:20:9: there is no target 'producer-3'; there are producer-1, producer-2\n");
 }
 
-TEST(Refusals, AreTopicsThatThereAreNot) {
+TEST(Refusals, are_topics_that_there_are_not) {
     EXPECT_EQ(refusal(with("topic = \"orders\"", "topic = \"order\"")),
               "s.toml:7:9: there is no topic 'order' (did you mean orders?)\n");
     EXPECT_EQ(refusal(with("topics = [\"orders\"]", "topics = [\"payments\"]")),
@@ -296,12 +296,12 @@ TEST(Refusals, AreTopicsThatThereAreNot) {
               "is defined 2 times\n");
 }
 
-TEST(Refusals, ListTheNamesOfTimeouts) {
+TEST(Refusals, list_the_names_of_timeouts) {
     EXPECT_EQ(refusal(with("[cluster]\ntimeouts = \"tiny\"\n")),
               "s.toml:23:12: expected one of default, short, found 'tiny'\n");
 }
 
-TEST(Refusals, AreKafkasKeysThatThereAreNot) {
+TEST(Refusals, are_kafkas_keys_that_there_are_not) {
     EXPECT_EQ(refusal(with("[cluster.config]\n\"broker.sesion.timeout.ms\" = 2000\n")),
               "s.toml:23:1: Unknown broker config name: broker.sesion.timeout.ms; did you mean "
               "broker.session.timeout.ms?\n");
@@ -330,7 +330,7 @@ TEST(Refusals, AreKafkasKeysThatThereAreNot) {
               "each broker is a controller\n");
 }
 
-TEST(Refusals, AreKeysOfKafkaThatTheScenarioDecides) {
+TEST(Refusals, are_keys_of_kafka_that_the_scenario_decides) {
     EXPECT_EQ(refusal(with("keys = 5", "config = { \"transactional.id\" = \"t\" }")),
               "s.toml:9:12: 'transactional.id' cannot be set: `transactional_id` in [[producer]] "
               "or [[pipeline]] sets it\n");
@@ -340,7 +340,7 @@ TEST(Refusals, AreKeysOfKafkaThatTheScenarioDecides) {
               "sets it\n");
 }
 
-TEST(Refusals, AreEventsThatThereAreNot) {
+TEST(Refusals, are_events_that_there_are_not) {
     const auto when = [](const std::string& pattern) {
         return refusal(with("at = \"1s\"", "when = { " + pattern + " }"));
     };
@@ -360,7 +360,7 @@ TEST(Refusals, AreEventsThatThereAreNot) {
               "s.toml:19:8: the key 'event' is missing, or 'request' or 'response'\n");
 }
 
-TEST(Refusals, AreRulesForMessagesAndDisksThatMakeNoSense) {
+TEST(Refusals, are_rules_for_messages_and_disks_that_make_no_sense) {
     const auto fault = [](const std::string& action) {
         return refusal(with("crash = \"leader(orders-0)\"", action));
     };
@@ -381,7 +381,7 @@ TEST(Refusals, AreRulesForMessagesAndDisksThatMakeNoSense) {
               "s.toml:20:69: 'nth' and 'chance' contradict each other\n");
 }
 
-TEST(Refusals, AreShortWhenAWordIsLong) {
+TEST(Refusals, are_short_when_a_word_is_long) {
     const std::string word(1'000'000, 'x');
     EXPECT_EQ(refusal(with("partitions = 3", "config = { " + word + " = 1 }")),
               "s.toml:3:12: expected a text of at most 16 KiB\n"
@@ -389,7 +389,7 @@ TEST(Refusals, AreShortWhenAWordIsLong) {
     EXPECT_FALSE(refusal(with("crash =", word + " =")).empty());
 }
 
-TEST(Refusals, ArePropertiesThatThereAreNot) {
+TEST(Refusals, are_properties_that_there_are_not) {
     EXPECT_EQ(refusal(with("[expect]\n\"durability.acked-survive\" = \"violated\"\n")),
               "s.toml:23:1: there is no property 'durability.acked-survive' (did you mean "
               "durability.acked-survives?); assize list properties names all\n");
@@ -397,13 +397,13 @@ TEST(Refusals, ArePropertiesThatThereAreNot) {
               "s.toml:23:15: expected one of held, violated, vacuous, undecided, found 'broken'\n");
 }
 
-TEST(Refusals, AreCaveatsThatThereAreNot) {
+TEST(Refusals, are_caveats_that_there_are_not) {
     EXPECT_EQ(refusal(with("[expect]\ncaveats = [\"stale-min-is\"]\n")),
               "s.toml:23:12: there is no caveat 'stale-min-is' (did you mean stale-min-isr?); "
               "assize list caveats names all\n");
 }
 
-TEST(Refusals, NameTheOptionThatIsWrong) {
+TEST(Refusals, name_the_option_that_is_wrong) {
     const auto set = [](const std::string& setting) {
         return refusal(small_scenario(), std::vector<std::string>{setting});
     };
@@ -427,7 +427,7 @@ TEST(Refusals, NameTheOptionThatIsWrong) {
               "allowed is one of \"all\", \"-1\", \"0\", \"1\"\n");
 }
 
-TEST(Refusals, ArePlansOfAnotherVersionAndWhatIsNoPlan) {
+TEST(Refusals, are_plans_of_another_version_and_what_is_no_plan) {
     EXPECT_EQ(plan_refusal("plan = 2\n"),
               "plan.toml:1:8: this plan has version 2, but this program reads version 1; generate "
               "it again from its scenario and seed\n");
@@ -444,7 +444,7 @@ TEST(Refusals, ArePlansOfAnotherVersionAndWhatIsNoPlan) {
               "'random broker' is only allowed in scenarios\n");
 }
 
-TEST(Refusals, AreTimestampsAndHostsThatCannotBe) {
+TEST(Refusals, are_timestamps_and_hosts_that_cannot_be) {
     EXPECT_EQ(refusal(with("keys = 5", "timestamps = [\"-2h\", 1500000000000]")), "");
     EXPECT_EQ(refusal(with("keys = 5", "timestamps = true")),
               "s.toml:9:14: expected a distance from the producer's clock such as \"-2h\", or a "
@@ -457,7 +457,7 @@ TEST(Refusals, AreTimestampsAndHostsThatCannotBe) {
               "s.toml:9:6: unknown key 'bandwith' (did you mean bandwidth?)\n");
 }
 
-TEST(Refusals, AreTopicsThatNobodyEverMakes) {
+TEST(Refusals, are_topics_that_nobody_ever_makes) {
     const std::string create = "create_topic = { name = \"payments\", partitions = 2 }";
     const std::string other = "\n[[fault]]\nat = \"1s\"\n";
     EXPECT_EQ(refusal(with("topic = \"orders\"", "topic = \"payments\"") + other + create), "");

@@ -64,14 +64,14 @@ std::vector<std::string> unknown_keys(Language language, const std::string& text
     return unknown;
 }
 
-TEST(JsonSchema, KnowsAllKeysOfTheLibrary) {
+TEST(JsonSchema, knows_all_keys_of_the_library) {
     for (const auto& path : library_files()) {
         EXPECT_EQ(unknown_keys(Language::kScenario, text_of(path)), std::vector<std::string>())
             << path;
     }
 }
 
-TEST(JsonSchema, KnowsAllKeysOfPlans) {
+TEST(JsonSchema, knows_all_keys_of_plans) {
     for (const auto& path : library_files()) {
         const auto scenario = read_scenario(text_of(path), path.string());
         ASSERT_TRUE(scenario);
@@ -81,12 +81,12 @@ TEST(JsonSchema, KnowsAllKeysOfPlans) {
     }
 }
 
-TEST(JsonSchema, KnowsNoOtherKeys) {
+TEST(JsonSchema, knows_no_other_keys) {
     EXPECT_EQ(unknown_keys(Language::kScenario, "[cluster]\nbrokrs = 3\n[[fault]]\ncrush = 1\n"),
               (std::vector<std::string>{".cluster.brokrs", ".fault[].crush"}));
 }
 
-TEST(JsonSchema, SaysOfEveryKeyWhatItIs) {
+TEST(JsonSchema, says_of_every_key_what_it_is) {
     const Json schema = Json::parse(json_schema());
     EXPECT_EQ(schema["$schema"], "https://json-schema.org/draft/2020-12/schema");
     for (const auto& [key, what] : schema["properties"].items()) {
@@ -102,7 +102,7 @@ void expect_documented(const std::string& manual) {
     }
 }
 
-TEST(Manual, HasEveryKey) {
+TEST(Manual, has_every_key) {
     const std::string manual =
         text_of(std::filesystem::path(ASSIZE_SOURCE_FOLDER) / "docs" / "scenarios.md");
     expect_documented<Scenario>(manual);

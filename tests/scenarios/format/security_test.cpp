@@ -33,13 +33,13 @@ std::vector<std::string> acls_in(const Plan& plan) {
     return texts;
 }
 
-TEST(SecurityTable, ChangesNothingIfItIsMissing) {
+TEST(SecurityTable, changes_nothing_if_it_is_missing) {
     const Plan plan = secured_plan("[cluster.config]\nlisteners = 'PLAINTEXT://:1,OTHER://:2'");
     EXPECT_EQ(secured_cluster(plan), plan.cluster);
     EXPECT_EQ(to_toml(plan).find("[security]"), std::string::npos);
 }
 
-TEST(SecurityTable, GivesEachKindOfConnectionItsProtocol) {
+TEST(SecurityTable, gives_each_kind_of_connection_its_protocol) {
     const model::ClusterConfig cluster = secured_cluster(secured_plan(R"([security]
 protocol = "sasl_ssl"
 mechanism = "SCRAM-SHA-512"
@@ -58,7 +58,7 @@ authorizer = true
     EXPECT_TRUE(super_users.ends_with(";User:operator")) << super_users;
 }
 
-TEST(SecurityTable, HasOneAclForEachOperationWithThePrincipalOfTheProtocol) {
+TEST(SecurityTable, has_one_acl_for_each_operation_with_the_principal_of_the_protocol) {
     Plan plan = secured_plan(kSecured + R"([[security.acl]]
 user = "alice"
 allow = ["Read"]
@@ -72,7 +72,7 @@ group = "bill*"
     EXPECT_EQ(acls_in(plan).at(0), "ALLOW User:CN=alice from * to READ GROUP:PREFIXED:bill");
 }
 
-TEST(SecurityTable, ComesBackFromAPlanWithAllItsActionsAndWithoutThePassword) {
+TEST(SecurityTable, comes_back_from_a_plan_with_all_its_actions_and_without_the_password) {
     Plan plan = secured_plan(R"(
 topic = [{ name = "t" }]
 producer = [{ topic = "t", rate = 1, user = "alice" }]
@@ -107,7 +107,7 @@ certificate = [{ of = "controller-101", lifetime = "9s" }]
     EXPECT_EQ(*back, plan) << text;
 }
 
-TEST(SecurityTable, IsRefusedWithTheLineAndWhatWasExpected) {
+TEST(SecurityTable, is_refused_with_the_line_and_what_was_expected) {
     const std::string acl = kSecured + "[[security.acl]]\n";
     const std::string zookeeper = "[cluster]\nzookeepers = 1\n";
     const std::vector<std::array<std::string, 3>> cases{

@@ -14,14 +14,14 @@ Scenario scenario_with(const std::vector<std::string>& settings) {
     return scenario.value_or(Scenario{});
 }
 
-TEST(Settings, OutweighTheFile) {
+TEST(Settings, outweigh_the_file) {
     EXPECT_EQ(scenario_with({"phases.faults=7s"}).phases.faults, sim::Duration::seconds(7));
     EXPECT_EQ(scenario_with({"phases.faults=\"7s\""}).phases.faults, sim::Duration::seconds(7));
     EXPECT_EQ(scenario_with({"cluster.brokers=5"}).cluster.brokers, 5);
     EXPECT_EQ(scenario_with({"cluster.brokers=5", "cluster.brokers=4"}).cluster.brokers, 4);
 }
 
-TEST(Settings, ReachKafkasKeysWithAndWithoutQuotes) {
+TEST(Settings, reach_kafkas_keys_with_and_without_quotes) {
     for (const char* key :
          {"topic.0.config.min.insync.replicas=2", "topic.0.config.\"min.insync.replicas\"=2"}) {
         const model::config::Settings expected{{"min.insync.replicas", "2"}};
@@ -31,7 +31,7 @@ TEST(Settings, ReachKafkasKeysWithAndWithoutQuotes) {
     EXPECT_EQ(scenario_with({"producer.0.config.acks=all"}).producers.at(0).config, expected);
 }
 
-TEST(Settings, OverrideSingleKeysOfTheShortTimeouts) {
+TEST(Settings, override_single_keys_of_the_short_timeouts) {
     const model::config::Settings expected{{"broker.heartbeat.interval.ms", "500"},
                                            {"broker.session.timeout.ms", "3000"},
                                            {"replica.fetch.wait.max.ms", "200"},
@@ -43,7 +43,7 @@ TEST(Settings, OverrideSingleKeysOfTheShortTimeouts) {
     EXPECT_TRUE(scenario_with({"cluster.timeouts=default"}).cluster.config.empty());
 }
 
-TEST(Settings, ChooseFeaturesWithAndWithoutQuotes) {
+TEST(Settings, choose_features_with_and_without_quotes) {
     const model::metadata::FeatureLevels expected{{"eligible.leader.replicas.version", 0}};
     for (const char* key : {"cluster.features.eligible.leader.replicas.version=0",
                             "cluster.features.\"eligible.leader.replicas.version\"=0"}) {
@@ -52,7 +52,7 @@ TEST(Settings, ChooseFeaturesWithAndWithoutQuotes) {
     }
 }
 
-TEST(Settings, ExpectOutcomesOfPropertiesWithAndWithoutQuotes) {
+TEST(Settings, expect_outcomes_of_properties_with_and_without_quotes) {
     const std::map<std::string, checkers::Status> expected{
         {"durability.acked-survives", checkers::Status::kViolated}};
     for (const char* setting : {"expect.durability.acked-survives=violated",
@@ -61,28 +61,28 @@ TEST(Settings, ExpectOutcomesOfPropertiesWithAndWithoutQuotes) {
     }
 }
 
-TEST(Settings, MayHaveKeysOfEarlierReleases) {
+TEST(Settings, may_have_keys_of_earlier_releases) {
     const Scenario scenario =
         scenario_with({"cluster.config.eligible.leader.replicas.enable=true"});
     EXPECT_EQ(scenario.cluster.config.count("eligible.leader.replicas.enable"), 1u);
 }
 
-TEST(Settings, AppendToArrays) {
+TEST(Settings, append_to_arrays) {
     const Scenario scenario =
         scenario_with({"fault.1.at=2s", "fault.1.pause=broker-1", "fault.1.for=1s"});
     ASSERT_EQ(scenario.faults.size(), 2u);
     EXPECT_EQ(name_of(scenario.faults[1].action), "pause");
 }
 
-TEST(Scenarios, AreNamedAfterTheirFile) {
+TEST(Scenarios, are_named_after_their_file) {
     EXPECT_EQ(scenario_with({}).name, "small");
 }
 
-TEST(Scenarios, RememberTheLinesOfTheirFaults) {
+TEST(Scenarios, remember_the_lines_of_their_faults) {
     EXPECT_EQ(scenario_with({}).faults.at(0).line, 18);
 }
 
-TEST(Scenarios, HaveKafkasDefaultsExceptThatConsumersMissNothing) {
+TEST(Scenarios, have_kafkas_defaults_except_that_consumers_miss_nothing) {
     const Plan plan = plan_of(scenario_with({}), 1);
     EXPECT_EQ(plan.producers.at(0).config, model::config::Settings());
     EXPECT_EQ(plan.consumers.at(0).config.at("auto.offset.reset"), "earliest");

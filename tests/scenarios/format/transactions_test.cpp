@@ -42,7 +42,7 @@ Plan plan_in(const std::string& text) {
     return plan_of(scenario.value_or(Scenario{}), 1);
 }
 
-TEST(Transactions, AreOfProducersWithATransactionalId) {
+TEST(Transactions, are_of_producers_with_a_transactional_id) {
     const Plan plan = plan_in(with_producer(
         "transactional_id = \"payments\"\nrecords_per_transaction = 7\nabort_ratio = \"25%\""));
     ASSERT_EQ(plan.producers.size(), 2u);
@@ -56,7 +56,7 @@ TEST(Transactions, AreOfProducersWithATransactionalId) {
     EXPECT_EQ(read_plan(to_toml(plan), "plan.toml")->producers, plan.producers);
 }
 
-TEST(Transactions, AreRefusedWithoutIdempotence) {
+TEST(Transactions, are_refused_without_idempotence) {
     const auto producer = [](const std::string& config) {
         return refusal_in(with_producer("transactional_id = \"t\"\nconfig = { " + config + " }"));
     };
@@ -68,7 +68,7 @@ TEST(Transactions, AreRefusedWithoutIdempotence) {
     EXPECT_EQ(refusal_in(with_pipeline("producer_config = { acks = 0 }")), "s.toml:29:21: " + why);
 }
 
-TEST(Pipelines, FormNoCycleAndShareNoGroupWithConsumers) {
+TEST(Pipelines, form_no_cycle_and_share_no_group_with_consumers) {
     EXPECT_EQ(refusal_in(with_pipeline("[[pipeline]]\nname = \"back\"\nfrom = [\"totals\"]\n"
                                        "to = \"orders\"")),
               "s.toml:28:6: the pipelines form a cycle: the records of totals return to orders\n"
@@ -79,7 +79,7 @@ TEST(Pipelines, FormNoCycleAndShareNoGroupWithConsumers) {
         "own\n");
 }
 
-TEST(Transactions, AreMissingWhereTheirKeysAre) {
+TEST(Transactions, are_missing_where_their_keys_are) {
     EXPECT_EQ(refusal_in(with_producer("abort_ratio = 10")),
               "s.toml:9:15: 'abort_ratio' is for transactions: the key 'transactional_id' is "
               "missing\n");
@@ -90,7 +90,7 @@ TEST(Transactions, AreMissingWhereTheirKeysAre) {
               "aborted as a whole\n");
 }
 
-TEST(Transactions, BeginLaterWithAProducerThatStartsLater) {
+TEST(Transactions, begin_later_with_a_producer_that_starts_later) {
     const Plan plan = plan_in(with_producer("starts = \"2s\""));
     for (const ProducerPlan& each : plan.producers) {
         ASSERT_FALSE(each.sends.empty());
@@ -100,7 +100,7 @@ TEST(Transactions, BeginLaterWithAProducerThatStartsLater) {
               "s.toml:9:10: the faults phase lasts 5s: 9s is after its end\n");
 }
 
-TEST(Pipelines, HaveWorkersInAGroupEachWithATransactionalId) {
+TEST(Pipelines, have_workers_in_a_group_each_with_a_transactional_id) {
     const Plan plan =
         plan_in(with_pipeline("workers = 2\njoins = [\"1s\", \"2s\"]\nconsumer_config = { "
                               "\"group.instance.id\" = \"static\" }"));
@@ -122,7 +122,7 @@ TEST(Pipelines, HaveWorkersInAGroupEachWithATransactionalId) {
     EXPECT_EQ(read_plan(to_toml(plan), "plan.toml")->pipelines, plan.pipelines);
 }
 
-TEST(Pipelines, AreRefusedIfTheyCannotWork) {
+TEST(Pipelines, are_refused_if_they_cannot_work) {
     EXPECT_EQ(refusal_in(with_pipeline()), "");
     EXPECT_EQ(refusal_in(with_pipeline("abort_ratio = 100")),
               "s.toml:29:15: a pipeline that aborts all transactions makes no progress\n");
@@ -151,7 +151,7 @@ std::string refusal_of_fault(const std::string& action) {
     return refusal_in(with_pipeline("workers = 2\n\n[[fault]]\nat = \"1s\"\n" + action));
 }
 
-TEST(Pipelines, PipelinesAndTheirTransactionsAreFaultTargets) {
+TEST(Pipelines, pipelines_and_their_transactions_are_fault_targets) {
     EXPECT_EQ(refusal_of_fault("crash = \"accounting-2\""), "");
     EXPECT_EQ(refusal_of_fault("crash = \"member(accounting, 1)\""), "");
     EXPECT_EQ(refusal_of_fault("crash = \"coordinator(accounting-2)\""), "");
@@ -164,7 +164,7 @@ TEST(Pipelines, PipelinesAndTheirTransactionsAreFaultTargets) {
               "");
 }
 
-TEST(Messages, CanBePickedByTransaction) {
+TEST(Messages, can_be_picked_by_transaction) {
     const auto message = [](const std::string& keys) {
         return refusal_of_fault("message = { " + keys + ", fate = \"drop\" }");
     };

@@ -29,7 +29,7 @@ std::string errors_with_options(const std::string& text,
     return scenario ? "" : to_string(scenario.error());
 }
 
-TEST(FileWithZooKeeper, LosesItsControllersToAnOption) {
+TEST(FileWithZooKeeper, loses_its_controllers_to_an_option) {
     for (const std::string line : {"controllers = 5", "roles = 'combined'"}) {
         const Plan plan = plan_with_options("[cluster]\ndefaults = '3.9'\n" + line, {kToZooKeeper});
         EXPECT_EQ(plan.cluster.zookeepers, 3);
@@ -38,7 +38,7 @@ TEST(FileWithZooKeeper, LosesItsControllersToAnOption) {
     }
 }
 
-TEST(FileWithZooKeeper, HasShortTimeoutsOfItsOwnModeUnlessItSetsThem) {
+TEST(FileWithZooKeeper, has_short_timeouts_of_its_own_mode_unless_it_sets_them) {
     const std::string text = "[cluster]\ntimeouts = 'short'\nzookeepers = 1\n";
     const model::ClusterConfig cluster = plan_with_options(text).cluster;
     EXPECT_EQ(cluster.settings.at("zookeeper.session.timeout.ms"), "2000");
@@ -48,7 +48,7 @@ TEST(FileWithZooKeeper, HasShortTimeoutsOfItsOwnModeUnlessItSetsThem) {
               1_s);
 }
 
-TEST(FileWithZooKeeper, KeepsTheEnsembleInItsPlan) {
+TEST(FileWithZooKeeper, keeps_the_ensemble_in_its_plan) {
     const Plan plan = plan_with_options(R"([cluster]
 zookeepers = 5
 start_up = "1s"
@@ -66,12 +66,12 @@ nodes.broker-1.start_up = "3s"
     }
 }
 
-TEST(PlanOfKraft, DoesNotMentionZooKeeper) {
+TEST(PlanOfKraft, does_not_mention_zookeeper) {
     EXPECT_EQ(to_toml(plan_with_options("[cluster]\nbrokers = 3")).find("zookeeper"),
               std::string::npos);
 }
 
-TEST(FileWithZooKeeper, IsRefusedWithAnImpossibleEnsemble) {
+TEST(FileWithZooKeeper, is_refused_with_an_impossible_ensemble) {
     EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 2"),
               "s.toml:2:14: expected 1, 3 or 5 ZooKeeper servers, or 0 for KRaft, found 2\n");
     EXPECT_EQ(errors_with_options("[cluster]\nzookeepers = 1\ncontrollers = 3"),
@@ -101,7 +101,7 @@ void expect_only_with(const std::string& mode, const std::string& other,
     EXPECT_NE(errors.find(part.reason), std::string::npos) << errors;
 }
 
-TEST(FileWithZooKeeper, IsRefusedAtTheLineThatNeedsKraft) {
+TEST(FileWithZooKeeper, is_refused_at_the_line_that_needs_kraft) {
     for (const PartOfOneMode& part : std::vector<PartOfOneMode>{
              {"[cluster.features]\neligible.leader.replicas.version = 1", "is not possible"},
              {"[cluster.features]\ntransaction.version = 2", "is not possible"},
@@ -116,7 +116,7 @@ TEST(FileWithZooKeeper, IsRefusedAtTheLineThatNeedsKraft) {
     }
 }
 
-TEST(FileWithKraft, IsRefusedAtTheLineThatNeedsZooKeeper) {
+TEST(FileWithKraft, is_refused_at_the_line_that_needs_zookeeper) {
     constexpr auto kNeeds = "needs a cluster with ZooKeeper";
     for (const PartOfOneMode& part : std::vector<PartOfOneMode>{
              {kMember + "config = { 'offsets.storage' = 'zookeeper' }", "is not possible"},

@@ -21,7 +21,8 @@ assize_test(
   workers/outcome_record_test.cpp
   workers/workers_test.cpp
   DEPENDS
-  assize_tools)
+  assize_tools
+  SLOW "Each/*Bug*.is_found_by_*")
 target_compile_definitions(scenarios_hunt_test
                            PRIVATE ASSIZE_REGRESSIONS="${CMAKE_CURRENT_SOURCE_DIR}/regressions"
                                    ASSIZE_MUSEUM="${PROJECT_SOURCE_DIR}/docs/museum")

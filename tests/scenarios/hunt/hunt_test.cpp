@@ -56,7 +56,7 @@ protected:
     HuntOptions options_;
 };
 
-TEST_F(HuntTest, CountsTheSeedsOfEachKindOfFailure) {
+TEST_F(HuntTest, counts_the_seeds_of_each_kind_of_failure) {
     const HuntResult result = hunt(options_);
     EXPECT_EQ(result.runs, 20);
     EXPECT_EQ(result.endings, (std::map<std::string, std::int64_t>{{"crashed", 4}, {"held", 16}}));
@@ -70,7 +70,7 @@ TEST_F(HuntTest, CountsTheSeedsOfEachKindOfFailure) {
     EXPECT_EQ(result.repeated, 5) << "the failures, and the first of the others";
 }
 
-TEST_F(HuntTest, KeepsAFailureBeforeAndAfterItIsShrunk) {
+TEST_F(HuntTest, keeps_a_failure_before_and_after_it_is_shrunk) {
     options_.limits.kinds = 1;
     options_.shrink = [&](const Plan& plan, const Failure& failure, const ShrinkOptions&) {
         const auto kept = read_corpus(folder_.string());
@@ -87,7 +87,7 @@ TEST_F(HuntTest, KeepsAFailureBeforeAndAfterItIsShrunk) {
     EXPECT_TRUE(kept->front().plan.consumers.empty());
 }
 
-TEST_F(HuntTest, RunsTheCorpusFirst) {
+TEST_F(HuntTest, runs_the_corpus_first) {
     hunt(options_);
     options_.corpus = read_corpus(folder_.string()).value();
     options_.limits.runs = 0;
@@ -96,7 +96,7 @@ TEST_F(HuntTest, RunsTheCorpusFirst) {
     EXPECT_EQ(again.replayed, 1);
 }
 
-TEST_F(HuntTest, OfAllShardsIsTheWholeHunt) {
+TEST_F(HuntTest, of_all_shards_is_the_whole_hunt) {
     const HuntResult whole = hunt(options_);
     HuntResult merged;
     for (std::uint64_t index = 0; index < 3; ++index) {
@@ -110,7 +110,7 @@ TEST_F(HuntTest, OfAllShardsIsTheWholeHunt) {
     EXPECT_EQ(merged.kinds[0].seeds, whole.kinds.at(0).seeds);
 }
 
-TEST_F(HuntTest, NoticesARunThatIsDifferentTheSecondTime) {
+TEST_F(HuntTest, notices_a_run_that_is_different_the_second_time) {
     options_.workers = 1;
     options_.limits.runs = 1;
     options_.source.plan = [calls = std::uint64_t{0}](std::uint64_t) mutable {
@@ -121,7 +121,7 @@ TEST_F(HuntTest, NoticesARunThatIsDifferentTheSecondTime) {
     EXPECT_EQ(result.kinds[0].failure.property, kDeterminismProperty);
 }
 
-TEST_F(HuntTest, HasItsFailuresEvenIfNoFileCanBeWritten) {
+TEST_F(HuntTest, has_its_failures_even_if_no_file_can_be_written) {
     options_.keep_in = "/dev/null/corpus";
     const HuntResult result = hunt(options_);
     ASSERT_EQ(result.kinds.size(), 1U);
@@ -130,7 +130,7 @@ TEST_F(HuntTest, HasItsFailuresEvenIfNoFileCanBeWritten) {
     EXPECT_FALSE(result.errors.empty());
 }
 
-TEST_F(HuntTest, EndsWithItsBudgetOrWhenInterrupted) {
+TEST_F(HuntTest, ends_with_its_budget_or_when_interrupted) {
     options_.limits = {.budget_seconds = 1};
     const HuntResult in_time = hunt(options_);
     EXPECT_GT(in_time.runs, 0);

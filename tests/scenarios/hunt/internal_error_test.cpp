@@ -32,7 +32,7 @@ void run_with_miscounted_send() {
     run(small_plan(0x2a), options);
 }
 
-TEST(InternalError, DuringARunNamesTheSeedAndLeavesNoPartialFile) {
+TEST(InternalError, during_a_run_names_the_seed_and_leaves_no_partial_file) {
     const std::string trace_file = testing::TempDir() + "internal-" + std::to_string(getpid());
     EXPECT_EXIT(run_with_failed_assertion(trace_file), testing::ExitedWithCode(70),
                 "internal error: .*internal_error_test.cpp:[0-9]+: the records add up.*"
@@ -40,7 +40,7 @@ TEST(InternalError, DuringARunNamesTheSeedAndLeavesNoPartialFile) {
     EXPECT_FALSE(std::filesystem::exists(trace_file + ".part"));
 }
 
-TEST(InternalError, AfterTheLastEventNamesTheSeed) {
+TEST(InternalError, after_the_last_event_names_the_seed) {
     EXPECT_EXIT(run_with_miscounted_send(), testing::ExitedWithCode(70),
                 "internal error: .*each send has one fate.*seed 0x2a; reproduce: assize run small");
 }

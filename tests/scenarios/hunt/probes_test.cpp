@@ -81,7 +81,7 @@ private:
     ProbeRecorder probes_{trace_};
 };
 
-TEST(Probes, HaveDifferentNamesInOrderAndAMeaning) {
+TEST(Probes, have_different_names_in_order_and_a_meaning) {
     EXPECT_GE(all_probes().size(), 30u);
     for (std::size_t i = 1; i < all_probes().size(); ++i) {
         EXPECT_LT(all_probes()[i - 1].name, all_probes()[i].name);
@@ -89,7 +89,7 @@ TEST(Probes, HaveDifferentNamesInOrderAndAMeaning) {
     for (const Probe& probe : all_probes()) EXPECT_FALSE(probe.meaning.empty()) << probe.name;
 }
 
-TEST(Probes, FindTwoLeadersUntilTheOldOneFollows) {
+TEST(Probes, find_two_leaders_until_the_old_one_follows) {
     ShortTrace calm;
     calm.lead(0, 1);
     calm.emit(0,
@@ -110,7 +110,7 @@ TEST(Probes, FindTwoLeadersUntilTheOldOneFollows) {
               (ProbeNames{"replication.old-leader-appends", "replication.two-leaders"}));
 }
 
-TEST(Probes, DoNotCountALeaderThatCrashed) {
+TEST(Probes, do_not_count_a_leader_that_crashed) {
     ShortTrace trace;
     trace.lead(0, 1);
     trace.emit(0, sim::ProcessDied{.death = sim::Death::kCrash});
@@ -118,7 +118,7 @@ TEST(Probes, DoNotCountALeaderThatCrashed) {
     EXPECT_EQ(trace.reached(), ProbeNames{});
 }
 
-TEST(Probes, FindAFencedLeaderThatAppends) {
+TEST(Probes, find_a_fenced_leader_that_appends) {
     ShortTrace trace;
     trace.lead(0, 1);
     trace.append(0, 1);
@@ -131,7 +131,7 @@ TEST(Probes, FindAFencedLeaderThatAppends) {
     EXPECT_EQ(trace.reached(), ProbeNames{"replication.fenced-leader-appends"});
 }
 
-TEST(Probes, FindATruncationBelowTheReadRecords) {
+TEST(Probes, find_a_truncation_below_the_read_records) {
     ShortTrace trace;
     const std::vector<sim::Subject> records{trace.subject("records", "orders-0")};
     trace.emit(2,
@@ -146,7 +146,7 @@ TEST(Probes, FindATruncationBelowTheReadRecords) {
     EXPECT_EQ(trace.reached(), ProbeNames{"replication.truncated-below-consumed"});
 }
 
-TEST(Probes, FindAnElectionFromTheElr) {
+TEST(Probes, find_an_election_from_the_elr) {
     ShortTrace trace;
     trace.elect(1, {1, 3}, {2});
     trace.elect(3, {1, 3}, {2});
@@ -155,7 +155,7 @@ TEST(Probes, FindAnElectionFromTheElr) {
     EXPECT_EQ(trace.reached(), ProbeNames{"controller.election-from-elr"});
 }
 
-TEST(Probes, FindACoordinatorThatMovedDuringACommit) {
+TEST(Probes, find_a_coordinator_that_moved_during_a_commit) {
     ShortTrace trace;
     const std::vector<sim::Subject> group{trace.subject("group", "billing")};
     const model::CoordinatorLoaded loaded{};
@@ -171,7 +171,7 @@ TEST(Probes, FindACoordinatorThatMovedDuringACommit) {
     EXPECT_EQ(trace.reached(), ProbeNames{"groups.coordinator-moved-during-commit"});
 }
 
-TEST(Probes, FindACoordinatorThatMovedBetweenDecisionAndMarkers) {
+TEST(Probes, find_a_coordinator_that_moved_between_decision_and_markers) {
     ShortTrace trace;
     const std::vector<sim::Subject> payments{trace.subject("transaction", "payments")};
     const auto change = [&](std::string_view to) {
@@ -188,7 +188,7 @@ TEST(Probes, FindACoordinatorThatMovedBetweenDecisionAndMarkers) {
                                            "transactions.coordinator-moved-while-open"}));
 }
 
-TEST(Probes, FindATornTailOnlyAfterAPowerLoss) {
+TEST(Probes, find_a_torn_tail_only_after_a_power_loss) {
     ShortTrace trace;
     const auto damaged = with<model::LogLoaded>([](auto& log) { log.bytes_cut = 10; });
     trace.emit(0, sim::ProcessStarted{.host = sim::HostId(4)});
@@ -199,7 +199,7 @@ TEST(Probes, FindATornTailOnlyAfterAPowerLoss) {
     EXPECT_EQ(trace.reached(), ProbeNames{"log.torn-tail-removed"});
 }
 
-TEST(Probes, FindAnEpochOfTheQuorumWithoutALeader) {
+TEST(Probes, find_an_epoch_of_the_quorum_without_a_leader) {
     ShortTrace trace;
     const auto win = [&](std::int32_t epoch, bool pre_vote) {
         trace.emit(0, with<model::KraftElectionWon>([&](auto& election) {

@@ -68,7 +68,7 @@ std::vector<std::string> kept_plans() {
 
 class KeptPlan : public testing::TestWithParam<std::string> {};
 
-TEST_P(KeptPlan, ReachesItsCauseAndNoOther) {
+TEST_P(KeptPlan, reaches_its_cause_and_no_other) {
     const std::string path = ASSIZE_REGRESSIONS "/" + GetParam() + ".toml";
     const auto text = read_whole_file(path);
     ASSERT_TRUE(text) << text.error();

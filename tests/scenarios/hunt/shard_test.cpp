@@ -7,7 +7,7 @@
 namespace assize::scenarios {
 namespace {
 
-TEST(Shard, IsReadWhetherPartsAreNumberedFromZeroOrOne) {
+TEST(Shard, is_read_whether_parts_are_numbered_from_zero_or_one) {
     EXPECT_EQ(parse_shard("0/4"), (Shard{.index = 0, .count = 4}));
     EXPECT_EQ(parse_shard("3/4"), (Shard{.index = 3, .count = 4}));
     EXPECT_EQ(parse_shard("4/4"), (Shard{.index = 0, .count = 4}));
@@ -16,7 +16,7 @@ TEST(Shard, IsReadWhetherPartsAreNumberedFromZeroOrOne) {
     }
 }
 
-TEST(Shard, IsTakenFromTheEnvironment) {
+TEST(Shard, is_taken_from_the_environment) {
     const auto shard_with = [](const char* index, const char* count) {
         setenv(index, "2", 1);
         if (count) setenv(count, "8", 1);

@@ -14,7 +14,15 @@ assize_test(
   stories_test.cpp
   with_zookeeper_test.cpp
   DEPENDS
-  assize_tools)
+  assize_tools
+  SLOW "*/LibraryStory.*"
+       "*/WithZooKeeper.*"
+       "*/WithoutNodes.*"
+       "*/BugBesideCaveat.*"
+       "*/MovedViolation.*"
+       "*/Library.*/epoch_exhaustion"
+       "*/Library.*/throughput_100k"
+       "*/Library.*/pipeline_without_*")
 target_compile_definitions(
   scenarios_library_test PRIVATE ASSIZE_SCENARIO_FOLDER="${scenario_library}"
                                  ASSIZE_BYSTANDERS="${CMAKE_CURRENT_SOURCE_DIR}/bystanders")

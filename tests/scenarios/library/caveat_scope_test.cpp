@@ -142,7 +142,7 @@ Violation of_other_client(Violation violation) {
 
 class MovedViolation : public testing::TestWithParam<std::string_view> {};
 
-TEST_P(MovedViolation, IsNotAttributed) {
+TEST_P(MovedViolation, is_not_attributed) {
     const Caveat& caveat = *caveat_of(GetParam());
     const Scenario scenario = read_library_file(std::string(caveat.info.scenario));
     const Examined seen = examine(plan_of(scenario, scenario.seed));
@@ -397,7 +397,7 @@ bool check_pair(const Examined& seen, const Caveat& caveat, Anomaly anomaly, Sta
 
 class BugBesideCaveat : public testing::TestWithParam<Pairing> {};
 
-TEST_P(BugBesideCaveat, IsReported) {
+TEST_P(BugBesideCaveat, is_reported) {
     // The bystander changes the timing, and some causes need a certain one.
     constexpr std::uint64_t kSeedsMost = 10;
     ASSERT_TRUE(caveat_of(GetParam().caveat));
@@ -424,13 +424,13 @@ INSTANTIATE_TEST_SUITE_P(Caveats, BugBesideCaveat, testing::ValuesIn(kPairings),
                                                                   : "_after");
                          });
 
-TEST(Pairings, HaveEachCaveat) {
+TEST(Pairings, have_each_caveat) {
     for (const std::string_view id : caveat_ids()) {
         EXPECT_GT(std::ranges::count(kPairings, id, &Pairing::caveat), 0) << id;
     }
 }
 
-TEST(Pairings, BreakNoPromiseWithoutTheirBugs) {
+TEST(Pairings, break_no_promise_without_their_bugs) {
     for (const auto& entry : std::filesystem::directory_iterator(ASSIZE_BYSTANDERS)) {
         Scenario scenario = read_scenario_in(ASSIZE_BYSTANDERS, entry.path().stem());
         scenario.bug.reset();
@@ -453,7 +453,7 @@ bool has_occurred(const Examined& seen, std::string_view id) {
     return std::ranges::count(seen.occurrences, &caveat_of(id)->info, &Occurrence::caveat) > 0;
 }
 
-TEST(LaterFault, ADamagedResponseToOneConsumerHidesNoBug) {
+TEST(LaterFault, a_damaged_response_to_one_consumer_hides_no_bug) {
     Scenario scenario = read_library_file("idempotent_retries");
     scenario.faults.push_back({.action = fault::Message{.api = "Fetch",
                                                         .side = fault::Message::Side::kResponse,
@@ -470,7 +470,7 @@ TEST(LaterFault, ADamagedResponseToOneConsumerHidesNoBug) {
     }
 }
 
-TEST(LaterFault, ALossInOnePartitionHidesNoAbortedReads) {
+TEST(LaterFault, a_loss_in_one_partition_hides_no_aborted_reads) {
     Scenario scenario = read_library_file("read_committed_never_sees_aborted");
     scenario.faults = {
         {.action = fault::Reassign{.partition = "payments-2", .replicas = {3}},

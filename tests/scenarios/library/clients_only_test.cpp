@@ -103,7 +103,7 @@ constexpr const char* kCompared[]{
 
 class WithoutNodes : public testing::TestWithParam<const char*> {};
 
-TEST_P(WithoutNodes, ViolatesTheSameGuaranteesOfClients) {
+TEST_P(WithoutNodes, violates_the_same_guarantees_of_clients) {
     const Comparison found = compare(read_library_file(GetParam()));
     EXPECT_EQ(found.without_nodes, found.with_nodes) << found.log;
 }
@@ -112,7 +112,7 @@ INSTANTIATE_TEST_SUITE_P(Scenarios, WithoutNodes, testing::ValuesIn(kCompared),
                          [](const auto& test) { return std::string(test.param); });
 
 /// The final read gets the aborted records, too: clients cannot tell them from committed ones.
-TEST(ClientsAlone, TakeAbortedRecordsInTheFinalReadForABrokenTransaction) {
+TEST(ClientsAlone, take_aborted_records_in_the_final_read_for_a_broken_transaction) {
     const std::vector<std::string> settings{"variant=aborted_list_misses_last"};
     const Comparison found =
         compare(read_library_file("read_committed_never_sees_aborted", settings));
@@ -120,7 +120,7 @@ TEST(ClientsAlone, TakeAbortedRecordsInTheFinalReadForABrokenTransaction) {
     EXPECT_TRUE(found.without_nodes.contains("atomicity.transaction")) << found.log;
 }
 
-TEST(ClientsAlone, TakeAMarkerThatTheLeaderLacksForATransactionThatNeverEnds) {
+TEST(ClientsAlone, take_a_marker_that_the_leader_lacks_for_a_transaction_that_never_ends) {
     const Comparison found = compare(read_library_file("marker_compacted_before_copy"));
     using Names = std::set<std::string>;
     EXPECT_EQ(found.with_nodes, Names{"liveness.consumers-catch-up"}) << found.log;

@@ -76,7 +76,7 @@ std::string wrong_with(const RunResult& result, checkers::Result expected) {
 
 class Library : public testing::TestWithParam<std::string> {};
 
-TEST_P(Library, KeepsWhatItPromisesAndBreaksWhatItExpects) {
+TEST_P(Library, keeps_what_it_promises_and_breaks_what_it_expects) {
     const Scenario scenario = read_library_file(GetParam());
     const auto expected =
         GetParam() == kCanary ? checkers::Result::kViolated : checkers::Result::kHeld;
@@ -201,7 +201,7 @@ constexpr std::string_view kKnownScenarios[]{
     "zombie_producer_fenced",
 };
 
-TEST(LibraryFolder, HasTheScenariosThatItIsKnownFor) {
+TEST(LibraryFolder, has_the_scenarios_that_it_is_known_for) {
     const std::vector<std::string> there = library();
     for (const std::string_view name : kKnownScenarios) {
         EXPECT_TRUE(std::ranges::binary_search(there, name)) << name;

@@ -38,26 +38,26 @@ void expect_outage_of(const Recorded& run, const std::string& client) {
     EXPECT_GT(appends.back(), refusals.back());
 }
 
-TEST(SecureScenario, RefusesAnExpiredCertificateOnlyOnNewConnections) {
+TEST(SecureScenario, refuses_an_expired_certificate_only_on_new_connections) {
     const Recorded run = run_secured("certificate_expires");
     expect_outage_of(run, "producer-1");
     EXPECT_TRUE(has_field(run, "login_failed", "reason", "certificate_expired"));
     EXPECT_TRUE(run.all_by("client_refused", "producer-2").empty());
 }
 
-TEST(SecureScenario, RefusesAnOldPasswordUntilTheClientLearnsTheNewOne) {
+TEST(SecureScenario, refuses_an_old_password_until_the_client_learns_the_new_one) {
     const Recorded run = run_secured("password_rotated");
     expect_outage_of(run, "producer-1");
     EXPECT_TRUE(has_field(run, "login_failed", "reason", "wrong_password"));
 }
 
-TEST(SecureScenario, RefusesATransactionalIdUntilItsAclReturns) {
+TEST(SecureScenario, refuses_a_transactional_id_until_its_acl_returns) {
     const Recorded run = run_secured("acl_revoked_in_transaction");
     expect_outage_of(run, "producer-1");
     EXPECT_TRUE(has_field(run, "client_refused", "error", "TRANSACTIONAL_ID_AUTHORIZATION_FAILED"));
 }
 
-TEST(SecureScenario, TellsTheCheckersOfEachChangeThatWasAcknowledged) {
+TEST(SecureScenario, tells_the_checkers_of_each_change_that_was_acknowledged) {
     const auto kinds_in = [](const char* name) {
         return run_secured(name).texts("security_change_acknowledged", "kind");
     };
@@ -65,7 +65,7 @@ TEST(SecureScenario, TellsTheCheckersOfEachChangeThatWasAcknowledged) {
     EXPECT_GE(std::ranges::count(kinds_in("password_rotated"), "credential"), 1);
 }
 
-TEST(SecureScenario, ThrottlesAProducerAndAConsumerAndFailsNoSend) {
+TEST(SecureScenario, throttles_a_producer_and_a_consumer_and_fails_no_send) {
     const checkers::RunImpact impact = run_secured("quota_throttles").result.verdict.run_impact;
     EXPECT_EQ(impact.acknowledged, impact.sent);
     ASSERT_EQ(impact.throttled.size(), 2u);
@@ -74,7 +74,7 @@ TEST(SecureScenario, ThrottlesAProducerAndAConsumerAndFailsNoSend) {
     }
 }
 
-TEST(SecureScenario, MakesPaymentsFastAgainByAQuotaForTheirNeighbour) {
+TEST(SecureScenario, makes_payments_fast_again_by_a_quota_for_their_neighbour) {
     const Recorded run = run_secured("noisy_neighbour");
     const std::vector<std::size_t> sent = run.all_by("send_invoked", "producer-1");
     const std::vector<std::size_t> ended = run.all_by("send_ended", "producer-1");
@@ -88,7 +88,7 @@ TEST(SecureScenario, MakesPaymentsFastAgainByAQuotaForTheirNeighbour) {
               sim::Duration::milliseconds(200));
 }
 
-TEST(SecureScenario, HasNobodyRefusedWithAnyProtocol) {
+TEST(SecureScenario, has_nobody_refused_with_any_protocol) {
     for (const Texts& settings :
          std::vector<Texts>{{"security.protocol=ssl", "security.authorizer=true"},
                             {"security.protocol=sasl_plaintext", "security.mechanism=SCRAM-SHA-256",
@@ -104,7 +104,7 @@ TEST(SecureScenario, HasNobodyRefusedWithAnyProtocol) {
     }
 }
 
-TEST(SecureScenario, TakesItsSecurityFromTheKeysOfAServerPropertiesFile) {
+TEST(SecureScenario, takes_its_security_from_the_keys_of_a_server_properties_file) {
     Texts settings{
         "listeners=INTERNAL://:9092,EXTERNAL://:9093,CTRL://:9094",
         "listener.security.protocol.map=INTERNAL:SSL,EXTERNAL:SASL_SSL,CTRL:SSL",

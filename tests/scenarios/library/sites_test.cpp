@@ -38,7 +38,7 @@ sim::Duration median_before_faults(const Plan& plan) {
     return run(plan).verdict.run_impact.latency.at(0).median;
 }
 
-TEST(Sites, TwoStopWithoutEitherAndWithAnOddQuorumWithoutTheLargerOne) {
+TEST(Sites, two_stop_without_either_and_with_an_odd_quorum_without_the_larger_one) {
     const Recorded even = record(plan_of_sites("two_sites"));
     EXPECT_EQ(even.texts("fault_began", "targets").at(0),
               "broker-1 broker-3 controller-101 controller-103");
@@ -53,7 +53,7 @@ TEST(Sites, TwoStopWithoutEitherAndWithAnOddQuorumWithoutTheLargerOne) {
     }
 }
 
-TEST(Sites, ThreeGoOnWithoutAnyOne) {
+TEST(Sites, three_go_on_without_any_one) {
     EXPECT_EQ(writes_go_on(record(plan_of_sites("three_sites"))), (std::vector{true, true}));
     const Recorded with_clients = record(
         plan_of_sites("three_sites", {"fault.0.power_loss=rack(c)", "producer.0.host.rack=a"}));
@@ -62,7 +62,7 @@ TEST(Sites, ThreeGoOnWithoutAnyOne) {
     EXPECT_EQ(writes_go_on(with_clients), (std::vector{true, true}));
 }
 
-TEST(Sites, AcksAllCostsASecondRoundTripBetweenThem) {
+TEST(Sites, acks_all_costs_a_second_round_trip_between_them) {
     const auto median_with = [](const std::string& setting) {
         Plan plan = plan_of_sites("three_sites", {setting});
         plan.faults.pop_back();
@@ -77,7 +77,7 @@ TEST(Sites, AcksAllCostsASecondRoundTripBetweenThem) {
     EXPECT_GT(median_with("cluster.rack_link=[{ bandwidth = '10KB/s' }]"), 40_ms);
 }
 
-TEST(Sites, AConsumerWithClientRackReadsFromTheFollowerInItsOwn) {
+TEST(Sites, a_consumer_with_client_rack_reads_from_the_follower_in_its_own) {
     const auto served_by_follower = [](const std::vector<std::string>& settings) {
         const Recorded run = record(plan_of_sites("follower_fetching_across_sites", settings));
         EXPECT_EQ(run.all_by("follower_read_served", "broker-3").size(), 0u);
@@ -91,14 +91,14 @@ TEST(Sites, AConsumerWithClientRackReadsFromTheFollowerInItsOwn) {
     EXPECT_EQ(served_by_follower({"consumer.0.config={}", "consumer.0.host.rack=b"}), 0);
 }
 
-TEST(Sites, AFaultOfBrokersLeavesOutTheOtherHostsOfARack) {
+TEST(Sites, a_fault_of_brokers_leaves_out_the_other_hosts_of_a_rack) {
     const Recorded run = record(plan_of_sites(
         "three_sites", {"cluster.zookeepers=3", "phases.faults=3s",
                         "fault=[{ at = '1s', expire_session = ['broker-1', 'rack(c)'] }]"}));
     EXPECT_EQ(run.texts("fault_began", "targets"), std::vector<std::string>{"broker-1 broker-3"});
 }
 
-TEST(Sites, TheShrinkerNamesTheHostsOfARackAndThenTriesFewer) {
+TEST(Sites, the_shrinker_names_the_hosts_of_a_rack_and_then_tries_fewer) {
     Plan plan = plan_of_sites("three_sites",
                               {"phases.faults=3s", "fault=[{ at = '1s', crash = 'rack(a)' }]"});
     const auto target_of = [](const Plan& of) {

@@ -67,7 +67,7 @@ std::vector<std::string> scenarios_to_ask() {
 
 class SoFar : public testing::TestWithParam<std::string> {};
 
-TEST_P(SoFar, AskingChangesNothingAndEachAccusationStands) {
+TEST_P(SoFar, asking_changes_nothing_and_each_accusation_stands) {
     const Plan plan = plan_in_library(GetParam());
     const AskedRun asked = run_and_ask(plan);
     const auto text_of = [](const RunResult& result) {
@@ -85,19 +85,19 @@ TEST_P(SoFar, AskingChangesNothingAndEachAccusationStands) {
 INSTANTIATE_TEST_SUITE_P(Scenarios, SoFar, testing::ValuesIn(scenarios_to_ask()),
                          [](const auto& test) { return test.param; });
 
-TEST(VerdictSoFar, AllLostRecordsAreKnownBeforeTheFinalRead) {
+TEST(VerdictSoFar, all_lost_records_are_known_before_the_final_read) {
     const AskedRun asked = run_and_ask(plan_in_library("acks_one_loses"));
     EXPECT_GT(asked.lost, 0);
     EXPECT_EQ(asked.lost, asked.result.verdict.run_impact.lost);
 }
 
-TEST(VerdictSoFar, AfterAnUncleanElectionRecordsAreInDoubtUntilTheyAreTruncated) {
+TEST(VerdictSoFar, after_an_unclean_election_records_are_in_doubt_until_they_are_truncated) {
     const AskedRun asked = run_and_ask(plan_in_library("unclean_election_loses"));
     EXPECT_TRUE(asked.doubted.contains("durability.acked-survives"));
     EXPECT_TRUE(asked.accused.contains("durability.acked-survives"));
 }
 
-TEST(VerdictSoFar, DuplicatesAndReorderingsThatConsumersHaveSeenAreViolations) {
+TEST(VerdictSoFar, duplicates_and_reorderings_that_consumers_have_seen_are_violations) {
     const auto accused = [](const char* name) {
         return run_and_ask(plan_in_library(name)).accused;
     };

@@ -83,7 +83,7 @@ void expect_sentences(const reports::Story& story) {
 
 class LibraryStory : public testing::TestWithParam<std::string> {};
 
-TEST_P(LibraryStory, HasEachNeededFaultAndAReadablePicture) {
+TEST_P(LibraryStory, has_each_needed_fault_and_a_readable_picture) {
     const Plan plan = read_library_plan(GetParam());
     reports::EventLog log;
     RunOptions options;
@@ -116,18 +116,18 @@ std::optional<std::vector<std::int64_t>> needed_in(const Plan& plan, std::int64_
                              events_most);
 }
 
-TEST(NeededFaults, AreThePartitionAndTheCrashButNotAFaultOfAnotherNode) {
+TEST(NeededFaults, are_the_partition_and_the_crash_but_not_a_fault_of_another_node) {
     Plan plan = read_library_plan("acks_one_loses");
     plan.faults.push_back(plan.faults.back());
     plan.faults.back().action = fault::Crash{"controller-103"};
     EXPECT_EQ(needed_in(plan, kEventsOfReruns), (std::vector<std::int64_t>{0, 1}));
 }
 
-TEST(NeededFaults, AreNotKnownIfTheRunsWouldExceedTheLimit) {
+TEST(NeededFaults, are_not_known_if_the_runs_would_exceed_the_limit) {
     EXPECT_EQ(needed_in(read_library_plan("acks_one_loses"), 1000), std::nullopt);
 }
 
-TEST(NeededFaults, AreNoneIfTheConfigurationAloneIsTheCause) {
+TEST(NeededFaults, are_none_if_the_configuration_alone_is_the_cause) {
     Plan plan = read_library_plan("retention_overtakes_consumer");
     plan.faults.push_back(read_library_plan("acks_one_loses").faults.back());
     plan.faults.back().action = fault::Crash{"controller-103"};

@@ -89,7 +89,7 @@ std::string alarms_of(const RunResult& result) {
 
 class RandomFaultsOf : public testing::TestWithParam<std::string> {};
 
-TEST_P(RandomFaultsOf, RaiseNoFalseAlarm) {
+TEST_P(RandomFaultsOf, raise_no_false_alarm) {
     const std::uint64_t first = environment("ASSIZE_SEED", 1);
     const std::uint64_t count = environment("ASSIZE_SEEDS", first == 1 ? kSeeds : 1);
     std::uint64_t undecided = 0;

@@ -24,14 +24,14 @@ std::string refusals_with(FaultAction action, std::variant<AtTime, AtEvent> begi
     return to_string(refusals_of(plan, "x.toml"));
 }
 
-TEST(RealRefusals, NameTheFaultItsLineAndTheReason) {
+TEST(RealRefusals, name_the_fault_its_line_and_the_reason) {
     EXPECT_THAT(refusals_with(fault::PowerLoss{"broker-1"}),
                 HasSubstr("x.toml:70:1: fault 5 (power_loss) cannot be given to a real Kafka: a "
                           "process cannot be made to lose its unsynced writes"));
     EXPECT_EQ(refusals_with(fault::Wipe{"broker-1"}), "");
 }
 
-TEST(RealRefusals, AllowAFaultOfClocksOnlyIfItCanHitNoNode) {
+TEST(RealRefusals, allow_a_fault_of_clocks_only_if_it_can_hit_no_node) {
     for (const Target target : {"producer-1", "clients", "member(billing, 0)"})
         EXPECT_EQ(refusals_with(fault::ClockJump{target, 1_s}), "") << target;
     for (const Target& target : std::vector<Target>{"zookeeper-1", "leader(orders-0)", "rack(a)",
@@ -39,7 +39,7 @@ TEST(RealRefusals, AllowAFaultOfClocksOnlyIfItCanHitNoNode) {
         EXPECT_THAT(refusals_with(fault::ClockJump{target, 1_s}), HasSubstr("clock")) << target;
 }
 
-TEST(RealRefusals, IncludeInventedAnswersAndMessagesBetweenZooKeepersServers) {
+TEST(RealRefusals, include_invented_answers_and_messages_between_zookeepers_servers) {
     EXPECT_THAT(
         refusals_with(fault::Message{.api = "Produce", .fate = fault::Message::Fate::kError}),
         HasSubstr("invented"));
@@ -47,13 +47,13 @@ TEST(RealRefusals, IncludeInventedAnswersAndMessagesBetweenZooKeepersServers) {
     EXPECT_EQ(refusals_with(fault::Message{.api = "ZooKeeper.multi"}), "");
 }
 
-TEST(RealRefusals, IncludeAListenerThatTheOperatorWouldOpen) {
+TEST(RealRefusals, include_a_listener_that_the_operator_would_open) {
     EXPECT_THAT(refusals_with(fault::AlterBrokers{1, {{"listeners", "PLAINTEXT://:9092"}}}),
                 HasSubstr("listener"));
     EXPECT_EQ(refusals_with(fault::AlterBrokers{1, {{"min.insync.replicas", "1"}}}), "");
 }
 
-TEST(RealRefusals, IncludeTriggersInsideNodes) {
+TEST(RealRefusals, include_triggers_inside_nodes) {
     const fault::Crash crash{"broker-1"};
     const EventPattern hidden{.event = "batch_appended"};
     const EventPattern message{.event = "message_sent", .by = "broker-1"};
@@ -64,7 +64,7 @@ TEST(RealRefusals, IncludeTriggersInsideNodes) {
     EXPECT_FALSE(is_visible({.event = "request_timed_out"}));
 }
 
-TEST(RealRefusals, ListAllSettingsAtOnce) {
+TEST(RealRefusals, list_all_settings_at_once) {
     Plan plan = plan_in_library("stale_min_isr");
     plan.security.protocol = SecurityProtocol::kSsl;
     plan.cluster.first_producer_epoch = 7;
@@ -73,7 +73,7 @@ TEST(RealRefusals, ListAllSettingsAtOnce) {
                 AllOf(HasSubstr("TLS"), HasSubstr("first_producer_epoch"), HasSubstr("clock")));
 }
 
-TEST(RealRefusals, LeaveTheModelsSchedulingToANote) {
+TEST(RealRefusals, leave_the_models_scheduling_to_a_note) {
     Plan plan = plan_in_library("stale_min_isr");
     EXPECT_THAT(notes_on_ignored_settings(plan), ElementsAre());
     plan.cluster.refuses_early_fetches = true;

@@ -9,7 +9,7 @@ namespace {
 
 using Notes = std::vector<std::string>;
 
-TEST(ConfigNotes, NameKeysThatAnOperatorSets) {
+TEST(ConfigNotes, name_keys_that_an_operator_sets) {
     Plan plan = small_plan();
     plan.faults = {
         fault_at(sim::Duration::seconds(1),
@@ -23,7 +23,7 @@ TEST(ConfigNotes, NameKeysThatAnOperatorSets) {
                "`preallocate` has no effect here: simulated log directories do not need it"}));
 }
 
-TEST(ConfigNotes, SayThatMinInsyncReplicasIsCutDownToTheReplicasThereAre) {
+TEST(ConfigNotes, say_that_min_insync_replicas_is_cut_down_to_the_replicas_there_are) {
     Plan plan = small_plan();
     plan.topics = {
         {.name = "orders", .replication_factor = 1, .config = {{"min.insync.replicas", "2"}}}};
@@ -32,7 +32,7 @@ TEST(ConfigNotes, SayThatMinInsyncReplicasIsCutDownToTheReplicasThereAre) {
                      "with acks=all a record may be on one broker only"}));
 }
 
-TEST(ConfigNotes, SayThatHeartbeatsAreTooRare) {
+TEST(ConfigNotes, say_that_heartbeats_are_too_rare) {
     Plan plan = small_plan();
     plan.cluster.settings["broker.heartbeat.interval.ms"] = "5000";
     plan.cluster.settings["broker.session.timeout.ms"] = "9000";
@@ -42,7 +42,7 @@ TEST(ConfigNotes, SayThatHeartbeatsAreTooRare) {
                      "misses one heartbeat, and other brokers take over its partitions"}));
 }
 
-TEST(ConfigNotes, BeginWithWhatCanChangeTheResultMost) {
+TEST(ConfigNotes, begin_with_what_can_change_the_result_most) {
     Plan plan = small_plan();
     const Notes keys{"zookeeper.connect", "min.insync.replica", "remote.log.storage.system.enable",
                      "background.threads"};

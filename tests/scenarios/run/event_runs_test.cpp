@@ -246,7 +246,7 @@ private:
     std::vector<Written> written_;
 };
 
-RC_GTEST_PROP(EventRuns, GiveTheVerdictOutlineHistoryAndTraceOfTheirSingleEvents, ()) {
+RC_GTEST_PROP(EventRuns, give_the_verdict_outline_history_and_trace_of_their_single_events, ()) {
     const auto seed = *rc::gen::resize(100, rc::gen::arbitrary<std::uint64_t>());
     const auto harm = *rc::gen::element(ReadHarm::kNone, ReadHarm::kChanged, ReadHarm::kLost,
                                         ReadHarm::kRepeated, ReadHarm::kSwapped);

@@ -49,14 +49,14 @@ protected:
     Recorded run_;
 };
 
-TEST_F(Faults, CrashKillsAProcessAndStartsItAgain) {
+TEST_F(Faults, crash_kills_a_process_and_starts_it_again) {
     EXPECT_EQ(with(fault::Crash{"broker-1"}), (Told{"crash broker-1", "broker-1", 1}));
     EXPECT_EQ(run_.texts("process_died", "death").front(), "crash");
     EXPECT_EQ(run_.lives_of("broker-1"), 2u);
     EXPECT_TRUE(is_whole_in_the_end());
 }
 
-TEST_F(Faults, PowerLossTakesTheHostDownAndUpAgain) {
+TEST_F(Faults, power_loss_takes_the_host_down_and_up_again) {
     EXPECT_EQ(with(fault::PowerLoss{"broker-2"}),
               (Told{"cut the power of broker-2", "broker-2", 1}));
     EXPECT_EQ(run_.count("host_lost_power"), 1u);
@@ -64,13 +64,13 @@ TEST_F(Faults, PowerLossTakesTheHostDownAndUpAgain) {
     EXPECT_TRUE(is_whole_in_the_end());
 }
 
-TEST_F(Faults, WipeLeavesAnEmptyDiskThatIsFilledAgain) {
+TEST_F(Faults, wipe_leaves_an_empty_disk_that_is_filled_again) {
     EXPECT_EQ(with(fault::Wipe{"broker-3"}).targets, "broker-3");
     EXPECT_EQ(run_.lives_of("broker-3"), 2u);
     EXPECT_TRUE(is_whole_in_the_end());
 }
 
-TEST_F(Faults, PauseFreezesAProcessAndLetsItGoOn) {
+TEST_F(Faults, pause_freezes_a_process_and_lets_it_go_on) {
     EXPECT_EQ(with(fault::Pause{"controllers"}),
               (Told{"pause controller-101 controller-102 controller-103",
                     "controller-101 controller-102 controller-103", 1}));
@@ -78,14 +78,14 @@ TEST_F(Faults, PauseFreezesAProcessAndLetsItGoOn) {
     EXPECT_EQ(run_.count("process_resumed"), 3u);
 }
 
-TEST_F(Faults, ShutDownLetsABrokerEndInOrder) {
+TEST_F(Faults, shut_down_lets_a_broker_end_in_order) {
     EXPECT_EQ(with(fault::ShutDown{"broker-1"}).what, "shut down broker-1");
     EXPECT_EQ(run_.texts("process_died", "death").front(), "returned");
     EXPECT_EQ(run_.lives_of("broker-1"), 2u);
     EXPECT_TRUE(is_whole_in_the_end());
 }
 
-TEST_F(Faults, ABrokerThatIsStillShuttingDownStartsAgainAsSoonAsItHasEnded) {
+TEST_F(Faults, a_broker_that_is_still_shutting_down_starts_again_as_soon_as_it_has_ended) {
     with(fault::ShutDown{"broker-1"}, 1_ms);
     const auto died = run_.all_by("process_died", "broker-1");
     const auto started = run_.all_by("process_started", "broker-1");
@@ -95,14 +95,14 @@ TEST_F(Faults, ABrokerThatIsStillShuttingDownStartsAgainAsSoonAsItHasEnded) {
     EXPECT_LE(pause, 10_ms);
 }
 
-TEST_F(Faults, AClientThatIsCrashedGivesUpWhatItHadInFlightAndGoesOn) {
+TEST_F(Faults, a_client_that_is_crashed_gives_up_what_it_had_in_flight_and_goes_on) {
     EXPECT_EQ(with(fault::Crash{"clients"}).targets, "consumer-1 producer-1 producer-2");
     EXPECT_EQ(run_.lives_of("producer-1"), 2u);
     EXPECT_EQ(run_.count("send_invoked"), run_.count("send_ended"));
     EXPECT_EQ(run_.count("reader_assigned"), 6u) << "twice by the consumer, then by the reader";
 }
 
-TEST_F(Faults, CutsSeparateTheNamedHosts) {
+TEST_F(Faults, cuts_separate_the_named_hosts) {
     EXPECT_EQ(with(fault::Cut{{"broker-1"}, {"brokers"}}),
               (Told{"cut {broker-1} | {broker-2 broker-3}", "broker-1 broker-2 broker-3", 1}));
     EXPECT_EQ(with(fault::Cut{{"broker-1"}, {"controllers"}, true}).what,
@@ -111,7 +111,7 @@ TEST_F(Faults, CutsSeparateTheNamedHosts) {
     EXPECT_EQ(run_.count("rule_removed"), 1u);
 }
 
-TEST_F(Faults, PartitionsAndRingsSplitTheCluster) {
+TEST_F(Faults, partitions_and_rings_split_the_cluster) {
     EXPECT_EQ(with(fault::Partition{{{"broker-1"}, {"brokers"}}}).what,
               "partition {broker-1} | {broker-2 broker-3}");
     EXPECT_EQ(with(fault::Ring{{"nodes"}}).what,
@@ -119,7 +119,7 @@ TEST_F(Faults, PartitionsAndRingsSplitTheCluster) {
     EXPECT_TRUE(is_whole_in_the_end());
 }
 
-TEST_F(Faults, LinksAreSlowedStalledCorruptedAndReset) {
+TEST_F(Faults, links_are_slowed_stalled_corrupted_and_reset) {
     EXPECT_EQ(with(fault::SlowLink{{"broker-1"}, {"broker-2"}, 20_ms, 10}).what,
               "slow {broker-1} -> {broker-2} by 20ms, a 10th of its bandwidth");
     EXPECT_EQ(with(fault::Stall{{"broker-1"}, {"broker-2"}}).what,
@@ -131,7 +131,7 @@ TEST_F(Faults, LinksAreSlowedStalledCorruptedAndReset) {
     EXPECT_GT(run_.count("connection_reset"), 0u);
 }
 
-TEST_F(Faults, RefuseLetsNobodyConnect) {
+TEST_F(Faults, refuse_lets_nobody_connect) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Refuse{"broker-1"}, 1_s),
                    fault_at(1100_ms, fault::Reset{{"broker-1"}, {}})};
@@ -139,7 +139,7 @@ TEST_F(Faults, RefuseLetsNobodyConnect) {
     EXPECT_GT(run_.count("connection_refused"), 0u);
 }
 
-TEST_F(Faults, AMessageIsPickedByItsApiItsSideAndItsNumber) {
+TEST_F(Faults, a_message_is_picked_by_its_api_its_side_and_its_number) {
     const fault::Message drop{.api = "Produce",
                               .side = fault::Message::Side::kResponse,
                               .to = {"producer-1"},
@@ -154,7 +154,7 @@ TEST_F(Faults, AMessageIsPickedByItsApiItsSideAndItsNumber) {
     EXPECT_GT(run_.count("frame_delayed"), 1u);
 }
 
-TEST_F(Faults, DisksFailAndAreWellAgain) {
+TEST_F(Faults, disks_fail_and_are_well_again) {
     const sim::DiskFault slow{.path = "*",
                               .operation = sim::DiskOperation::kWrite,
                               .effect = sim::disk_fault::Slow{50_ms}};
@@ -166,13 +166,13 @@ TEST_F(Faults, DisksFailAndAreWellAgain) {
     EXPECT_TRUE(is_whole_in_the_end());
 }
 
-TEST_F(Faults, ABitRotsAtTheEndOfALog) {
+TEST_F(Faults, a_bit_rots_at_the_end_of_a_log) {
     EXPECT_EQ(with(fault::RotLog{"broker-1", "orders-0"}, std::nullopt).what,
               "flip a bit at the end of orders-0 on broker-1");
     EXPECT_EQ(run_.count("fault_ended"), 1u);
 }
 
-TEST_F(Faults, ClocksJumpAndDrift) {
+TEST_F(Faults, clocks_jump_and_drift) {
     EXPECT_EQ(with(fault::ClockJump{"broker-1", -90_s}, std::nullopt),
               (Told{"set the clock of broker-1 back 90s", "broker-1", 1}));
     EXPECT_EQ(run_.count("wall_clock_jumped"), 1u) << "it stays wrong";
@@ -180,7 +180,7 @@ TEST_F(Faults, ClocksJumpAndDrift) {
               "let the clock of broker-1 drift by 500 ppm");
 }
 
-TEST_F(Faults, OperatorsMovePartitionsElectLeadersAndDeleteRecords) {
+TEST_F(Faults, operators_move_partitions_elect_leaders_and_delete_records) {
     EXPECT_EQ(with(fault::Reassign{"orders-0", {3, 2, 1}}, std::nullopt).what,
               "move orders-0 to {3 2 1}");
     EXPECT_EQ(run_.texts("operator_answered", "error"), std::vector<std::string>{""});
@@ -206,7 +206,7 @@ std::vector<std::string> values_of(const Recorded& run, std::string_view key) {
     return values;
 }
 
-TEST_F(Faults, AnOperatorAltersATopicAndGivesItBackWhatItWasMadeWith) {
+TEST_F(Faults, an_operator_alters_a_topic_and_gives_it_back_what_it_was_made_with) {
     const fault::AlterTopic alter{"orders",
                                   {{"min.insync.replicas", "1"}, {"flush.messages", "1"}}};
     EXPECT_EQ(with(alter, 1_s),
@@ -219,7 +219,7 @@ TEST_F(Faults, AnOperatorAltersATopicAndGivesItBackWhatItWasMadeWith) {
     EXPECT_EQ(values_of(run_, "flush.messages"), (std::vector<std::string>{"1", "-"}));
 }
 
-TEST_F(Faults, AConfigChangeIsRevertedWhenAllIsHealed) {
+TEST_F(Faults, a_config_change_is_reverted_when_all_is_healed) {
     EXPECT_EQ(with(fault::AlterTopic{"orders", {{"min.insync.replicas", "1"}}}, std::nullopt).ended,
               1u);
     const auto ended = run_.all("fault_ended").front();
@@ -228,7 +228,7 @@ TEST_F(Faults, AConfigChangeIsRevertedWhenAllIsHealed) {
     EXPECT_EQ(values_of(run_, "min.insync.replicas"), (std::vector<std::string>{"2", "1", "2"}));
 }
 
-TEST_F(Faults, AConfigChangeIsRevertedThoughNobodyListensAtItsEnd) {
+TEST_F(Faults, a_config_change_is_reverted_though_nobody_listens_at_its_end) {
     Plan plan = small_plan();
     plan.phases.faults = 60_s;
     plan.faults = {fault_at(1_s, fault::AlterTopic{"orders", {{"min.insync.replicas", "1"}}}, 2_s),
@@ -247,7 +247,7 @@ std::vector<std::int64_t> partitions_read(const Recorded& run) {
     return ends;
 }
 
-TEST_F(Faults, AnOperatorCreatesATopicThatClientsWaitFor) {
+TEST_F(Faults, an_operator_creates_a_topic_that_clients_wait_for) {
     Plan plan = small_plan();
     for (SendPlan& send : plan.producers[0].sends) send.topic = "payments";
     plan.consumers[0].topics = {"payments", "orders"};
@@ -258,7 +258,7 @@ TEST_F(Faults, AnOperatorCreatesATopicThatClientsWaitFor) {
     EXPECT_EQ(run_.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST_F(Faults, AnOperatorDeletesATopicAndItsRecordsAreNotMissed) {
+TEST_F(Faults, an_operator_deletes_a_topic_and_its_records_are_not_missed) {
     Plan plan = small_plan();
     plan.cluster.settings["auto.create.topics.enable"] = "false";
     plan.faults = {fault_at(1_s, fault::DeleteTopic{"orders"})};
@@ -268,7 +268,7 @@ TEST_F(Faults, AnOperatorDeletesATopicAndItsRecordsAreNotMissed) {
     EXPECT_NE(survives->status, checkers::Status::kViolated) << survives->summary;
 }
 
-TEST_F(Faults, AnOperatorAddsPartitions) {
+TEST_F(Faults, an_operator_adds_partitions) {
     EXPECT_EQ(with(fault::AddPartitions{"orders", 5}, std::nullopt),
               (Told{"extend orders to 5 partitions", "", 1}));
     EXPECT_EQ(partitions_read(run_).size(), 5u);
@@ -287,7 +287,7 @@ sim::Duration time_of_joining(const Recorded& run) {
     return sim::Duration::max();
 }
 
-TEST_F(Faults, AThrottleKeepsAReassignmentFromEnding) {
+TEST_F(Faults, a_throttle_keeps_a_reassignment_from_ending) {
     Plan plan = small_plan();
     // Broker 3 also follows orders-1, and so exceeds its rate before it fetches orders-0: a first
     // fetch is never throttled.
@@ -311,7 +311,7 @@ TEST_F(Faults, AThrottleKeepsAReassignmentFromEnding) {
 
 // --- Roles.
 
-TEST_F(Faults, RolesAreLookedUpWhenTheFaultBegins) {
+TEST_F(Faults, roles_are_looked_up_when_the_fault_begins) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{2, 3, 1}, {1, 2, 3}};
     plan.faults = {fault_at(1_s, fault::Cut{{"leader(orders-0)"}, {"followers(orders-0)"}}, 1_s)};
@@ -324,7 +324,7 @@ TEST_F(Faults, RolesAreLookedUpWhenTheFaultBegins) {
     EXPECT_TRUE(told(plan).targets.starts_with("controller-10"));
 }
 
-TEST_F(Faults, AFaultWhoseRoleNobodyHasWaitsForSomebody) {
+TEST_F(Faults, a_fault_whose_role_nobody_has_waits_for_somebody) {
     Plan plan = small_plan();
     plan.faults = {fault_at(500_ms, fault::Crash{"controllers"}, 1_s),
                    fault_at(1_s, fault::Pause{"controller"}, 100_ms)};
@@ -335,7 +335,7 @@ TEST_F(Faults, AFaultWhoseRoleNobodyHasWaitsForSomebody) {
     EXPECT_GT(run_.log[began[1]].at, run_.log[run_.all("fault_ended").front()].at);
 }
 
-TEST_F(Faults, AProcessKilledByTwoFaultsRestartsWhenBothEnd) {
+TEST_F(Faults, a_process_killed_by_two_faults_restarts_when_both_end) {
     Plan plan = small_plan();
     plan.faults = {fault_at(500_ms, fault::Crash{"broker-1"}, 2_s),
                    fault_at(1_s, fault::PowerLoss{"broker-1"}, 500_ms)};
@@ -347,7 +347,7 @@ TEST_F(Faults, AProcessKilledByTwoFaultsRestartsWhenBothEnd) {
 
 // --- Moments.
 
-TEST_F(Faults, AFaultBeginsAtTheMomentOfAFact) {
+TEST_F(Faults, a_fault_begins_at_the_moment_of_a_fact) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{1, 2, 3}, {1, 2, 3}};
     plan.faults = {{.action = fault::Crash{"broker-1"},
@@ -369,7 +369,7 @@ TEST_F(Faults, AFaultBeginsAtTheMomentOfAFact) {
     EXPECT_EQ(run_.log[*cause].at, run_.log[began].at);
 }
 
-TEST_F(Faults, AFaultBeginsSoLongAfterTheFact) {
+TEST_F(Faults, a_fault_begins_so_long_after_the_fact) {
     Plan plan = small_plan();
     plan.faults = {
         {.action = fault::Pause{"broker-1"},
@@ -393,7 +393,7 @@ std::string error_of(FaultPlan fault) {
     return result.errors.front().what;
 }
 
-TEST(FaultsThatNeverFire, AreErrorsThatSayWhy) {
+TEST(FaultsThatNeverFire, are_errors_that_say_why) {
     EXPECT_EQ(error_of(fault_at(30_s, fault::Crash{"broker-1"})),
               "fault 1 (crash) never fired: the faults phase ended before the fault could start");
     EXPECT_EQ(error_of(fault_at(1_s, fault::Crash{"leader(payments-0)"})),
@@ -413,12 +413,12 @@ TEST(FaultsThatNeverFire, AreErrorsThatSayWhy) {
               "fault 1 (crash) never fired: send_invoked came before send_ended, number 50");
 }
 
-TEST(FaultsThatNeverFire, AreErrorsAlsoIfTheyHitNothing) {
+TEST(FaultsThatNeverFire, are_errors_also_if_they_hit_nothing) {
     EXPECT_EQ(error_of(fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)),
               "fault 1 (message) never fired: it was active, but nothing matched it");
 }
 
-TEST(FaultsThatAreCutShort, GetANote) {
+TEST(FaultsThatAreCutShort, get_a_note) {
     Plan plan = small_plan();
     plan.phases.faults = 4_s;
     const fault::Pause pause{"consumer-1"};
@@ -431,7 +431,7 @@ TEST(FaultsThatAreCutShort, GetANote) {
                                         "fault 5 (pause) lasted 1s instead of 5s" + why}));
 }
 
-TEST(FaultsThatNeverFire, AreNotesWhenTheyAreOptional) {
+TEST(FaultsThatNeverFire, are_notes_when_they_are_optional) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)};
     plan.faults.front().optional = true;
@@ -443,7 +443,7 @@ TEST(FaultsThatNeverFire, AreNotesWhenTheyAreOptional) {
             "fault 1 (message), optional, struck nothing: it was active, but nothing matched it"});
 }
 
-TEST(FaultsThatNeverFire, AreNoErrorsButNotesWhenTheyWereDrawnAtRandom) {
+TEST(FaultsThatNeverFire, are_no_errors_but_notes_when_they_were_drawn_at_random) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s),
                    fault_at(1_s, fault::Crash{"leader(payments-0)"}),

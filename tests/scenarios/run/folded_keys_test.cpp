@@ -18,7 +18,7 @@ std::string fold(FoldedKeys& keys, std::int64_t offset, const std::string& ident
         {.partition = kPartition, .offset = Offset(offset), .key = key, .identity = identity});
 }
 
-TEST(FoldedKeys, NameTheInputAndCountThoseOfItsKey) {
+TEST(FoldedKeys, name_the_input_and_count_those_of_its_key) {
     FoldedKeys keys;
     // FNV-1a of "producer-1/0", and of that digest followed by "producer-1/4".
     EXPECT_EQ(fold(keys, 5, "producer-1/0"), "orders-0@5/1/8294b559b5744f92");
@@ -26,7 +26,7 @@ TEST(FoldedKeys, NameTheInputAndCountThoseOfItsKey) {
     EXPECT_TRUE(fold(keys, 10, "producer-1/5", "k2").starts_with("orders-0@10/1/"));
 }
 
-TEST(FoldedKeys, DependOnTheOrderOfTheInputs) {
+TEST(FoldedKeys, depend_on_the_order_of_the_inputs) {
     FoldedKeys one;
     FoldedKeys other;
     fold(one, 1, "a");
@@ -34,7 +34,7 @@ TEST(FoldedKeys, DependOnTheOrderOfTheInputs) {
     EXPECT_NE(fold(one, 2, "b"), fold(other, 2, "a"));
 }
 
-TEST(FoldedKeys, RevertWhatAnAbortedTransactionChanged) {
+TEST(FoldedKeys, revert_what_an_aborted_transaction_changed) {
     FoldedKeys keys;
     fold(keys, 1, "a");
     keys.commit();
@@ -43,7 +43,7 @@ TEST(FoldedKeys, RevertWhatAnAbortedTransactionChanged) {
     EXPECT_EQ(fold(keys, 2, "b"), second);
 }
 
-TEST(FoldedKeys, AreRestoredFromTheLastOutputOfEachKey) {
+TEST(FoldedKeys, are_restored_from_the_last_output_of_each_key) {
     FoldedKeys before;
     const std::string first = fold(before, 1, "a");
     const std::string second = fold(before, 2, "b");
@@ -56,7 +56,7 @@ TEST(FoldedKeys, AreRestoredFromTheLastOutputOfEachKey) {
     EXPECT_EQ(fold(after, 3, "c"), fold(before, 3, "c"));
 }
 
-TEST(FoldedKeys, AreForgottenWithTheirPartition) {
+TEST(FoldedKeys, are_forgotten_with_their_partition) {
     FoldedKeys keys;
     const std::string first = fold(keys, 1, "a");
     keys.commit();

@@ -22,7 +22,7 @@ Healed healed(const Recorded& run) {
             std::string(*run.log.text(ended.front(), "lacks"))};
 }
 
-TEST(Healing, OfEverythingEndsLastingFaultsAndRestartsCrashedNodes) {
+TEST(Healing, of_everything_ends_lasting_faults_and_restarts_crashed_nodes) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Crash{"brokers"}),
                    fault_at(1_s, fault::Cut{{"controllers"}, {"brokers"}}),
@@ -35,7 +35,7 @@ TEST(Healing, OfEverythingEndsLastingFaultsAndRestartsCrashedNodes) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(Healing, RestartsABrokerThatServesWithoutOneOfItsDisks) {
+TEST(Healing, restarts_a_broker_that_serves_without_one_of_its_disks) {
     Plan plan = small_plan();
     plan.cluster.settings["log.dirs"] = "/a,/b";
     plan.faults = {
@@ -54,7 +54,7 @@ TEST(Healing, RestartsABrokerThatServesWithoutOneOfItsDisks) {
     EXPECT_EQ(run.texts("process_died", "death").front(), "returned");
 }
 
-TEST(Healing, OfACoreStopsAllOtherNodes) {
+TEST(Healing, of_a_core_stops_all_other_nodes) {
     Plan plan = small_plan();
     plan.phases.healing = {.what = HealingPlan::What::kCore,
                            .core = {"broker-1", "broker-2", "controller-101", "controller-102"},
@@ -67,7 +67,7 @@ TEST(Healing, OfACoreStopsAllOtherNodes) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(Healing, DoesNotStartTheNodesThatStayDown) {
+TEST(Healing, does_not_start_the_nodes_that_stay_down) {
     Plan plan = small_plan();
     plan.phases.healing = {.what = HealingPlan::What::kCore,
                            .core = {"broker-1", "broker-2", "controllers"},
@@ -76,7 +76,7 @@ TEST(Healing, DoesNotStartTheNodesThatStayDown) {
     EXPECT_EQ(record(plan).lives_of("broker-3"), 1u);
 }
 
-TEST(Healing, NamesTheMovesThatCannotEnd) {
+TEST(Healing, names_the_moves_that_cannot_end) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{1, 2}, {1, 2}};
     plan.phases.healing = {.what = HealingPlan::What::kCore,
@@ -90,7 +90,7 @@ TEST(Healing, NamesTheMovesThatCannotEnd) {
     EXPECT_EQ(end.lacks, "orders-0 is still being moved to {1 2 3}: broker-3 is down");
 }
 
-TEST(Healing, StartsANodeThatCannotRunAfterLongerAndLongerPauses) {
+TEST(Healing, starts_a_node_that_cannot_run_after_longer_and_longer_pauses) {
     Plan plan = small_plan();
     plan.cluster.nodes.front().disk.capacity_bytes = 64 * 1024;
     const Recorded run = record(plan);
@@ -100,7 +100,7 @@ TEST(Healing, StartsANodeThatCannotRunAfterLongerAndLongerPauses) {
     EXPECT_LT(run.lives_of("broker-1"), 12u);
 }
 
-TEST(Healing, IsExemptIfTheOnlyCompleteReplicaStaysDown) {
+TEST(Healing, is_exempt_if_the_only_complete_replica_stays_down) {
     Plan plan = small_plan();
     plan.topics.front().assignment = {{3}, {1}};
     plan.topics.front().config = {};
@@ -113,7 +113,7 @@ TEST(Healing, IsExemptIfTheOnlyCompleteReplicaStaysDown) {
     EXPECT_EQ(end.lacks, "orders-0 has no leader: its ISR is {}, its ELR {3}");
 }
 
-TEST(Healing, IsExemptWithoutAMajorityOfControllers) {
+TEST(Healing, is_exempt_without_a_majority_of_controllers) {
     Plan plan = small_plan();
     plan.phases.healing = {
         .what = HealingPlan::What::kCore, .core = {"brokers", "controller-101"}, .within = 10_s};
@@ -123,7 +123,7 @@ TEST(Healing, IsExemptWithoutAMajorityOfControllers) {
     EXPECT_EQ(end.lacks, "most of the controllers are down");
 }
 
-TEST(Healing, HasNoExemptionForWhatTakesTooLong) {
+TEST(Healing, has_no_exemption_for_what_takes_too_long) {
     Plan plan = small_plan();
     plan.phases.healing.within = 100_ms;
     plan.faults = {fault_at(1_s, fault::Crash{"broker-1"})};

@@ -63,11 +63,11 @@ std::string history_of(const Plan& plan) {
     return text;
 }
 
-TEST(HistoryFile, OfAQuietRunIsValid) {
+TEST(HistoryFile, of_a_quiet_run_is_valid) {
     EXPECT_EQ(check(history_of(small_plan())).validity, checkers::Validity::kValid);
 }
 
-TEST(HistoryFile, OfARunWithACrashIsValid) {
+TEST(HistoryFile, of_a_run_with_a_crash_is_valid) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Crash{"leader(orders-0)"}, 1_s),
                    fault_at(2_s, fault::Crash{"producer-1"}, 500_ms)};
@@ -78,7 +78,7 @@ TEST(HistoryFile, OfARunWithACrashIsValid) {
     EXPECT_NE(history.find(R"("process":"nemesis","type":"info","f":"crash")"), std::string::npos);
 }
 
-TEST(HistoryFile, OfMembersOfAGroupHasTheirRebalancesAsAssignments) {
+TEST(HistoryFile, of_members_of_a_group_has_their_rebalances_as_assignments) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.back().membership->joins = 1_s;
     const std::string history = history_of(plan);
@@ -87,7 +87,7 @@ TEST(HistoryFile, OfMembersOfAGroupHasTheirRebalancesAsAssignments) {
     EXPECT_NE(history.find(R"("f":"assign","value":["orders-1"])"), std::string::npos);
 }
 
-TEST(HistoryFile, OfAPipelineThatAbortsIsValid) {
+TEST(HistoryFile, of_a_pipeline_that_aborts_is_valid) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().abort_ratio = sim::Chance::percent(40);
     EXPECT_EQ(check(history_of(plan)).anomalies, std::vector<std::string>());
@@ -145,7 +145,7 @@ private:
     sim::Duration now_ = 0_ms;
 };
 
-TEST(HistoryFile, ShowsALostWrite) {
+TEST(HistoryFile, shows_a_lost_write) {
     Facts facts;
     for (const std::int64_t number : {0, 1}) facts.send(number);
     for (const std::int64_t number : {0, 1}) facts.end(number, model::SendOutcome::kOk, number);
@@ -157,7 +157,7 @@ TEST(HistoryFile, ShowsALostWrite) {
     EXPECT_NE(std::ranges::find(checked.anomalies, "lost-write"), checked.anomalies.end());
 }
 
-TEST(HistoryFile, GivesEachSendInFlightAProcessOfItsOwn) {
+TEST(HistoryFile, gives_each_send_in_flight_a_process_of_its_own) {
     Facts facts;
     facts.send(0);
     facts.send(1);
@@ -175,7 +175,7 @@ TEST(HistoryFile, GivesEachSendInFlightAProcessOfItsOwn) {
                                    line(3, 4, 0, "invoke", R"("producer-1/2")"));
 }
 
-TEST(HistoryFile, OfManySendsHasWhatItLearnedAfterTheirLinesWentToDisk) {
+TEST(HistoryFile, of_many_sends_has_what_it_learned_after_their_lines_went_to_disk) {
     Facts facts;
     facts.send(0, std::nullopt);
     for (std::int64_t number = 1; number < 30'000; ++number) {
@@ -190,7 +190,7 @@ TEST(HistoryFile, OfManySendsHasWhatItLearnedAfterTheirLinesWentToDisk) {
     EXPECT_EQ(check(history).anomalies, std::vector<std::string>{});
 }
 
-TEST(HistoryFile, IsNotWholeBeyondItsLimitOfSends) {
+TEST(HistoryFile, is_not_whole_beyond_its_limit_of_sends) {
     Facts facts(1);
     facts.send(0);
     EXPECT_TRUE(facts.is_whole());
@@ -198,7 +198,7 @@ TEST(HistoryFile, IsNotWholeBeyondItsLimitOfSends) {
     EXPECT_FALSE(facts.is_whole());
 }
 
-TEST(HistoryFile, LearnsFromAReaderWhereAResendWent) {
+TEST(HistoryFile, learns_from_a_reader_where_a_resend_went) {
     Facts facts;
     facts.send(0);
     facts.end(0, model::SendOutcome::kFail, std::nullopt);
@@ -210,7 +210,7 @@ TEST(HistoryFile, LearnsFromAReaderWhereAResendWent) {
     EXPECT_EQ(facts.history().find("orders-?"), std::string::npos);
 }
 
-TEST(HistoryFile, LearnsFromAReaderWhereARecordWentThatNobodyAnsweredFor) {
+TEST(HistoryFile, learns_from_a_reader_where_a_record_went_that_nobody_answered_for) {
     Facts facts;
     facts.send(0, std::nullopt);
     facts.end(0, model::SendOutcome::kInfo, std::nullopt, "");

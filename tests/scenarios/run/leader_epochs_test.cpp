@@ -69,7 +69,7 @@ commit = "before"
 "partition.assignment.strategy" = "roundrobin"
 )";
 
-TEST(CommitLeaderEpoch, KeepsTheNextOwnerFromAResetAtAReplacedLeader) {
+TEST(CommitLeaderEpoch, keeps_the_next_owner_from_a_reset_at_a_replaced_leader) {
     EXPECT_EQ(record_with_epochs(kOwnerAtReplacedLeader, true).count("record_processed"), 4u);
     EXPECT_GT(record_with_epochs(kOwnerAtReplacedLeader, false).count("record_processed"), 4u);
 }
@@ -111,7 +111,7 @@ consumer_config = { "auto.offset.reset" = "earliest", "request.timeout.ms" = "50
 producer_config = { "request.timeout.ms" = "500" }
 )";
 
-TEST(CommitLeaderEpoch, KeepsTheNextWorkerFromARestoreAtAReplacedLeader) {
+TEST(CommitLeaderEpoch, keeps_the_next_worker_from_a_restore_at_a_replaced_leader) {
     const auto counts_both_records_of_the_key = [](bool commit_leader_epoch) {
         const auto outputs = record_with_epochs(kRestoreAtReplacedLeader, commit_leader_epoch)
                                  .texts("record_transformed", "output");
@@ -130,7 +130,7 @@ OutputEpochs output_epochs(std::string_view text) {
     return epochs;
 }
 
-TEST(OutputEpochs, OnlyGrow) {
+TEST(OutputEpochs, only_grow) {
     OutputEpochs epochs = output_epochs("2,0");
     epochs.raise("1,3");
     epochs.raise("");
@@ -139,7 +139,7 @@ TEST(OutputEpochs, OnlyGrow) {
     EXPECT_EQ(epochs.to_text(), "2,3,0,5");
 }
 
-TEST(OutputEpochs, DoNotCoverAHigherEpochOrAnotherPartition) {
+TEST(OutputEpochs, do_not_cover_a_higher_epoch_or_another_partition) {
     EXPECT_TRUE(output_epochs("2,1").covers(output_epochs("2,0")));
     EXPECT_TRUE(output_epochs("2,1").covers(output_epochs("")));
     EXPECT_FALSE(output_epochs("2,1").covers(output_epochs("0,2")));

@@ -36,7 +36,7 @@ bool have_caught_up(const Recorded& run) {
 
 class MembersThatCommit : public testing::TestWithParam<Commits> {};
 
-TEST_P(MembersThatCommit, ProcessEachRecordOnceWhenNothingGoesWrong) {
+TEST_P(MembersThatCommit, process_each_record_once_when_nothing_goes_wrong) {
     const Recorded run = record(plan_with_group(GetParam()));
 
     EXPECT_TRUE(run.result.errors.empty());
@@ -68,7 +68,7 @@ std::size_t committed_when_processed(const Recorded& run) {
     return count;
 }
 
-TEST(MemberWorkload, OfTheNewProtocolHasAnotherIdAfterARestart) {
+TEST(MemberWorkload, of_the_new_protocol_has_another_id_after_a_restart) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.resize(1);
     plan.consumers.front().config = {{"group.protocol", "consumer"}};
@@ -80,7 +80,7 @@ TEST(MemberWorkload, OfTheNewProtocolHasAnotherIdAfterARestart) {
     EXPECT_NE(added[0], added[1]);
 }
 
-TEST(MemberWorkload, CommitsWhenThePlanSays) {
+TEST(MemberWorkload, commits_when_the_plan_says) {
     const Recorded before = record(plan_with_group(Commits::kBefore));
     EXPECT_EQ(committed_when_processed(before), before.count("record_processed"));
     const Recorded after = record(plan_with_group(Commits::kAfter));
@@ -89,7 +89,7 @@ TEST(MemberWorkload, CommitsWhenThePlanSays) {
     EXPECT_EQ(record(plan_with_group(Commits::kNone)).count("offset_commit_began"), 0u);
 }
 
-TEST(MemberWorkload, TakesTheTimeOfThePlanForEachRecord) {
+TEST(MemberWorkload, takes_the_time_of_the_plan_for_each_record) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.pop_back();
     plan.consumers.front().membership->processing = 5_ms;
@@ -102,7 +102,7 @@ TEST(MemberWorkload, TakesTheTimeOfThePlanForEachRecord) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(MemberWorkload, PollsOnWhileAWorkerProcessesRecords) {
+TEST(MemberWorkload, polls_on_while_a_worker_processes_records) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.front().membership->processing = 30_ms;
     plan.consumers.front().membership->concurrent = true;
@@ -122,7 +122,7 @@ TEST(MemberWorkload, PollsOnWhileAWorkerProcessesRecords) {
     EXPECT_EQ(committed_when_processed(run), 0u);
 }
 
-TEST(MemberWorkload, JoinsAndLeavesAtItsTimes) {
+TEST(MemberWorkload, joins_and_leaves_at_its_times) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.back().membership->joins = 1_s;
     plan.consumers.back().membership->leaves = 3_s;
@@ -140,7 +140,7 @@ TEST(MemberWorkload, JoinsAndLeavesAtItsTimes) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(MemberWorkload, ClosesItsConsumerWhenItIsShutDownAndJoinsAgain) {
+TEST(MemberWorkload, closes_its_consumer_when_it_is_shut_down_and_joins_again) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::ShutDown{"member(billing, 1)"}, 1_s)};
     const Recorded run = record(plan);
@@ -151,7 +151,7 @@ TEST(MemberWorkload, ClosesItsConsumerWhenItIsShutDownAndJoinsAgain) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(MemberWorkload, IsSlowedDownForAsLongAsTheFaultLasts) {
+TEST(MemberWorkload, is_slowed_down_for_as_long_as_the_fault_lasts) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.consumers.pop_back();
     plan.faults = {fault_at(1_s, fault::SlowProcessing{"member(billing, 0)", 200_ms}, 2_s)};
@@ -165,7 +165,7 @@ TEST(MemberWorkload, IsSlowedDownForAsLongAsTheFaultLasts) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(GroupFaults, StrikeTheCoordinatorOfAGroup) {
+TEST(GroupFaults, strike_the_coordinator_of_a_group) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::Crash{"coordinator(billing)"}, 2_s)};
     const Recorded run = record(plan);
@@ -178,7 +178,7 @@ TEST(GroupFaults, StrikeTheCoordinatorOfAGroup) {
     EXPECT_TRUE(have_caught_up(run));
 }
 
-TEST(GroupFaults, AreNoneForANonMember) {
+TEST(GroupFaults, are_none_for_a_non_member) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::SlowProcessing{"producer-1", 1_ms})};
     const Recorded run = record(plan);
@@ -188,7 +188,7 @@ TEST(GroupFaults, AreNoneForANonMember) {
               "fault 1 (slow_processing) never fired: producer-1 processes no records of a group");
 }
 
-TEST(GroupFaults, HaveAnOperatorReadTheOffsetsOfAGroup) {
+TEST(GroupFaults, have_an_operator_read_the_offsets_of_a_group) {
     Plan plan = plan_with_group(Commits::kAfter);
     plan.faults = {fault_at(1_s, fault::ReadOffsets{"billing", 100_ms}, 2_s)};
     const Recorded run = record(plan);

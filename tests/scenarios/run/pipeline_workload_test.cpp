@@ -49,13 +49,13 @@ void expect_exactly_once(const Recorded& run) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(PipelineWorkload, TransformsEachRecordOnce) {
+TEST(PipelineWorkload, transforms_each_record_once) {
     const Recorded run = record(plan_with_pipeline());
     expect_exactly_once(run);
     EXPECT_GE(run.count("transaction_ended"), 10u);
 }
 
-TEST(PipelineWorkload, RepeatsWhatItHasAborted) {
+TEST(PipelineWorkload, repeats_what_it_has_aborted) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().abort_ratio = sim::Chance::percent(40);
     const Recorded run = record(plan);
@@ -63,14 +63,14 @@ TEST(PipelineWorkload, RepeatsWhatItHasAborted) {
     EXPECT_GT(run.count("record_transformed"), outputs_by_input(run).size());
 }
 
-TEST(PipelineWorkload, BeginsBehindDeletedInputsWithoutBreakingAPromise) {
+TEST(PipelineWorkload, begins_behind_deleted_inputs_without_breaking_a_promise) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().joins = {2_s, 2_s};
     plan.faults = {fault_at(1_s, fault::DeleteRecords{"orders-0"})};
     EXPECT_EQ(run(plan).verdict.result, checkers::Result::kHeld);
 }
 
-TEST(PipelineWorkload, CannotRestoreStatesFromDeletedResults) {
+TEST(PipelineWorkload, cannot_restore_states_from_deleted_results) {
     Plan plan = plan_with_pipeline();
     plan.faults = {fault_at(2_s, fault::Crash{"accounting-1"}, 500_ms),
                    fault_at(2_s, fault::Crash{"accounting-2"}, 500_ms),
@@ -82,7 +82,7 @@ TEST(PipelineWorkload, CannotRestoreStatesFromDeletedResults) {
     EXPECT_EQ(verdict.run_impact.impacts.front().impact, checkers::Impact::kWrong);
 }
 
-TEST(PipelineWorkload, IsRefusedWithATimeoutAboveTheMaximum) {
+TEST(PipelineWorkload, is_refused_with_a_timeout_above_the_maximum) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().producer_config["transaction.timeout.ms"] = "900001";
     plan.phases.healing.within = 10_s;
@@ -95,7 +95,7 @@ TEST(PipelineWorkload, IsRefusedWithATimeoutAboveTheMaximum) {
         impact.sentence.starts_with("accounting-1 got the error INVALID_TRANSACTION_TIMEOUT"));
 }
 
-TEST(PipelineWorkload, RestoresTheStatesOfKeysThatItTakesOver) {
+TEST(PipelineWorkload, restores_the_states_of_keys_that_it_takes_over) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().joins = {0_s, 2_s};
     plan.faults = {fault_at(3_s, fault::Crash{"member(accounting, 0)"})};
@@ -113,7 +113,7 @@ AtEvent when_transaction_is(std::string state, std::string epoch) {
 // accounting-1 stands still when its transaction has offsets, and no output is written yet. It
 // commits when it goes on, and crashes. By then accounting-2 has had its partitions for seconds,
 // but must not have restored the states of their keys.
-TEST(PipelineWorkload, RestoresStatesAfterTheLastTransactionOfTheFormerOwner) {
+TEST(PipelineWorkload, restores_states_after_the_last_transaction_of_the_former_owner) {
     for (std::uint64_t seed = 1; seed <= 3; ++seed) {
         Plan plan = plan_with_pipeline(seed);
         for (ProducerPlan& each : plan.producers) each.config["linger.ms"] = "400";
@@ -130,7 +130,7 @@ TEST(PipelineWorkload, RestoresStatesAfterTheLastTransactionOfTheFormerOwner) {
     }
 }
 
-TEST(PipelineWorkload, RepeatsRecordsIfItsConsumerCommitsTheOffsets) {
+TEST(PipelineWorkload, repeats_records_if_its_consumer_commits_the_offsets) {
     Plan plan = plan_with_pipeline();
     plan.pipelines.front().offsets = PipelineOffsets::kByConsumer;
     plan.faults = {

@@ -28,7 +28,7 @@ Plan plan_with_lost_answer() {
     return plan;
 }
 
-TEST(ProducerWorkload, GivesUpWhatFailedUnlessThePlanSaysOtherwise) {
+TEST(ProducerWorkload, gives_up_what_failed_unless_the_plan_says_otherwise) {
     const Plan plan = plan_with_lost_answer();
     const Recorded run = record(plan);
 
@@ -37,7 +37,7 @@ TEST(ProducerWorkload, GivesUpWhatFailedUnlessThePlanSaysOtherwise) {
               static_cast<std::int64_t>(plan.producers.front().sends.size()));
 }
 
-TEST(ProducerWorkload, SendsAgainWhatFailedAsANewSendThatSaysWhichOneItRepeats) {
+TEST(ProducerWorkload, sends_again_what_failed_as_a_new_send_that_says_which_one_it_repeats) {
     Plan plan = plan_with_lost_answer();
     plan.producers.front().resend = ResendPlan{.after = 500_ms, .times = 2};
     const Recorded run = record(plan);
@@ -61,7 +61,7 @@ TEST(ProducerWorkload, SendsAgainWhatFailedAsANewSendThatSaysWhichOneItRepeats) 
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(ProducerWorkload, SendsARecordAgainOnlySoOften) {
+TEST(ProducerWorkload, sends_a_record_again_only_so_often) {
     Plan plan = plan_with_lost_answer();
     plan.producers.front().sends = {{.at = 2_s, .topic = "orders"}};
     plan.producers.front().resend = ResendPlan{.after = 100_ms, .times = 2};
@@ -86,7 +86,7 @@ sim::Duration next_acknowledged(const Recorded& run, sim::Duration from) {
     return sim::Duration::max();
 }
 
-TEST(ProducerWorkload, LosesOneRequestTimeoutToALeaderThatStandsStillForGood) {
+TEST(ProducerWorkload, loses_one_request_timeout_to_a_leader_that_stands_still_for_good) {
     for (std::uint64_t seed = 1; seed <= 6; ++seed) {
         Plan plan = small_plan(seed);
         plan.topics = {{.name = "orders", .assignment = {{1, 2, 3}, {1, 3, 2}}}};

@@ -50,7 +50,7 @@ std::optional<std::string> id_of(const Request& request, std::int16_t version) {
     return split(request, version).taken.at(0).transactional_id;
 }
 
-TEST(RequestItems, HaveTheTransactionalIdInEachVersionOfARequest) {
+TEST(RequestItems, have_the_transactional_id_in_each_version_of_a_request) {
     EXPECT_EQ(id_of(EndTxnRequest{.transactional_id = "payments"}, 0), "payments");
     EXPECT_EQ(id_of(EndTxnRequest{.transactional_id = "payments"}, 5), "payments");
     EXPECT_EQ(id_of(AddPartitionsToTxnRequest{.v3_and_below_transactional_id = "payments"}, 3),
@@ -66,14 +66,14 @@ TEST(RequestItems, HaveTheTransactionalIdInEachVersionOfARequest) {
     EXPECT_EQ(id_of(FetchRequest{}, 17), std::nullopt);
 }
 
-TEST(RequestItems, AreNoneInARequestThatCannotBeDecoded) {
+TEST(RequestItems, are_none_in_a_request_that_cannot_be_decoded) {
     EXPECT_TRUE(split_request(context_of(ApiKey::kEndTxn, 5).header, Reader(Bytes()), any_item)
                     .taken.empty());
     EXPECT_TRUE(split_request(context_of(ApiKey::kEndTxn, 99).header, Reader(Bytes()), any_item)
                     .taken.empty());
 }
 
-TEST(RequestItems, OfOneGroupGetTheErrorAndTheOtherGroupKeepsItsOffsets) {
+TEST(RequestItems, of_one_group_get_the_error_and_the_other_group_keeps_its_offsets) {
     const OffsetFetchRequest::Group::Topic orders{.name = "orders", .partition_indexes = {0, 1}};
     const OffsetFetchRequest::Group billing{.group_id = "billing", .topics = std::vector{orders}};
     const OffsetFetchRequest::Group audit{.group_id = "audit", .topics = std::vector{orders}};
@@ -97,7 +97,7 @@ TEST(RequestItems, OfOneGroupGetTheErrorAndTheOtherGroupKeepsItsOffsets) {
     EXPECT_EQ(response->groups[1].error_code, ErrorCode::kNotCoordinator);
 }
 
-TEST(RequestItems, ThatAResponseHasLoseTheirResults) {
+TEST(RequestItems, that_a_response_has_lose_their_results) {
     const model::Uuid id(1, 2);
     const SplitRequest parts = split(
         FetchRequest{
@@ -143,7 +143,7 @@ std::vector<RequestItem> items_with_selectors(const fault::ApiErrors& api, std::
     return {};
 }
 
-TEST(RequestItems, GetEachErrorOfTheirApiInEachOfItsVersions) {
+TEST(RequestItems, get_each_error_of_their_api_in_each_of_its_versions) {
     for (const fault::ApiErrors& api : fault::all_api_errors()) {
         const AnyMessage& type =
             *find_message(AnyMessage::Kind::kResponse, static_cast<std::int16_t>(api.api));

@@ -12,7 +12,7 @@ namespace {
 
 using namespace sim::literals;
 
-TEST(Run, GivesEachRecordOfThePlanToItsProducerAndEachIsAcknowledged) {
+TEST(Run, gives_each_record_of_the_plan_to_its_producer_and_each_is_acknowledged) {
     const Plan plan = small_plan();
     const Recorded run = record(plan);
 
@@ -24,7 +24,7 @@ TEST(Run, GivesEachRecordOfThePlanToItsProducerAndEachIsAcknowledged) {
     EXPECT_EQ(run.result.stats.records_acked, static_cast<std::int64_t>(sends));
 }
 
-TEST(Run, DeliversToTheConsumerAndToTheFinalReaderAllThatWasAcknowledged) {
+TEST(Run, delivers_to_the_consumer_and_to_the_final_reader_all_that_was_acknowledged) {
     const Recorded run = record(small_plan());
 
     EXPECT_EQ(run.result.stats.records_delivered, run.result.stats.records_acked);
@@ -33,7 +33,7 @@ TEST(Run, DeliversToTheConsumerAndToTheFinalReaderAllThatWasAcknowledged) {
     EXPECT_EQ(run.count("final_read_ended"), 2u);
 }
 
-TEST(Run, TheFinalReadOfManyPartitionsAsksEachLeaderOnceForBeginsAndOnceForEnds) {
+TEST(Run, the_final_read_of_many_partitions_asks_each_leader_once_for_begins_and_once_for_ends) {
     Plan plan = small_plan();
     plan.topics.push_back({.name = "idle", .partitions = 300});
     const Recorded run = record(plan);
@@ -48,7 +48,7 @@ TEST(Run, TheFinalReadOfManyPartitionsAsksEachLeaderOnceForBeginsAndOnceForEnds)
     EXPECT_EQ(std::ranges::count_if(run.all_by("message_sent", "reader-1"), lists_offsets), 2 * 3);
 }
 
-TEST(Run, HoldsWhatItPromisesWhenNothingGoesWrong) {
+TEST(Run, holds_what_it_promises_when_nothing_goes_wrong) {
     const RunResult result = run(small_plan());
 
     EXPECT_EQ(result.verdict.result, checkers::Result::kHeld);
@@ -63,14 +63,14 @@ TEST(Run, HoldsWhatItPromisesWhenNothingGoesWrong) {
     }
 }
 
-TEST(Run, IsHeldToWhatThePlanExpects) {
+TEST(Run, is_held_to_what_the_plan_expects) {
     Plan plan = small_plan();
     plan.expect["durability.acked-survives"] = checkers::Status::kViolated;
 
     EXPECT_EQ(run(plan).verdict.result, checkers::Result::kViolated);
 }
 
-TEST(Run, SaysWhichKeysOfKafkaHaveNoEffect) {
+TEST(Run, says_which_keys_of_kafka_have_no_effect) {
     Plan plan = small_plan();
     plan.cluster.settings["num.io.threads"] = "8";
     plan.cluster.settings["listeners"] = "PLAINTEXT://:9092";
@@ -87,7 +87,7 @@ TEST(Run, SaysWhichKeysOfKafkaHaveNoEffect) {
                   "brokers"}));
 }
 
-TEST(Run, GoesThroughItsPhasesInOrder) {
+TEST(Run, goes_through_its_phases_in_order) {
     const Recorded run = record(small_plan());
 
     std::vector<std::string> phases;
@@ -98,7 +98,7 @@ TEST(Run, GoesThroughItsPhasesInOrder) {
     EXPECT_EQ(phases, (std::vector<std::string>{"warm_up", "faults", "healing", "final_check"}));
 }
 
-TEST(Run, GivesTheSameTraceForTheSamePlanAndAnotherForAnotherSeed) {
+TEST(Run, gives_the_same_trace_for_the_same_plan_and_another_for_another_seed) {
     const std::uint64_t hash = run(small_plan(1)).trace_hash;
 
     EXPECT_EQ(run(small_plan(1)).trace_hash, hash);
@@ -112,7 +112,7 @@ std::vector<std::string> errors_of_sends(const Recorded& run) {
     return errors;
 }
 
-TEST(Run, CanStopWhileClientsAreAtWork) {
+TEST(Run, can_stop_while_clients_are_at_work) {
     for (const std::uint64_t events : {4'000U, 6'000U, 10'000U}) {
         const auto over_limit = [events](std::uint64_t so_far) { return so_far > events; };
         const RunResult result = run(small_plan(), {.over_limit = over_limit});
@@ -122,7 +122,7 @@ TEST(Run, CanStopWhileClientsAreAtWork) {
     }
 }
 
-TEST(Run, BlamesNobodyForAWaitThatItsLimitCutShort) {
+TEST(Run, blames_nobody_for_a_wait_that_its_limit_cut_short) {
     Plan plan = small_plan();
     plan.faults = {fault_at(500_ms, fault::Crash{"broker-1"})};
     for (sim::Duration limit = 5_s; limit < 9_s; limit = limit + 200_ms) {
@@ -132,7 +132,7 @@ TEST(Run, BlamesNobodyForAWaitThatItsLimitCutShort) {
     }
 }
 
-TEST(Run, GivesRecordsTheTimestampsOfThePlan) {
+TEST(Run, gives_records_the_timestamps_of_the_plan) {
     using Origin = RecordTimestamp::Origin;
     Plan plan = small_plan();
     plan.producers.resize(1);
@@ -145,7 +145,7 @@ TEST(Run, GivesRecordsTheTimestampsOfThePlan) {
     EXPECT_EQ(errors_of_sends(record(plan)), (std::vector<std::string>{"", "INVALID_TIMESTAMP"}));
 }
 
-TEST(Run, GivesClientsTheClocksOfThePlan) {
+TEST(Run, gives_clients_the_clocks_of_the_plan) {
     Plan plan = small_plan();
     plan.producers.resize(1);
     plan.topics[0].config["message.timestamp.after.max.ms"] = "3600000";
@@ -153,7 +153,7 @@ TEST(Run, GivesClientsTheClocksOfThePlan) {
     EXPECT_EQ(errors_of_sends(record(plan)), (std::vector<std::string>{"INVALID_TIMESTAMP"}));
 }
 
-TEST(Run, StartsNodesUpForAsLongAsThePlanSays) {
+TEST(Run, starts_nodes_up_for_as_long_as_the_plan_says) {
     Plan plan = small_plan();
     for (model::NodeConfig& node : plan.cluster.nodes) node.start_up = 3_s;
     plan.phases.faults = 6_s;
@@ -168,7 +168,7 @@ TEST(Run, StartsNodesUpForAsLongAsThePlanSays) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(Run, SharesTheBandwidthOfAHostAmongItsConnections) {
+TEST(Run, shares_the_bandwidth_of_a_host_among_its_connections) {
     Plan plan = small_plan();
     const auto last_ack = [&] {
         const Recorded run = record(plan);
@@ -181,7 +181,7 @@ TEST(Run, SharesTheBandwidthOfAHostAmongItsConnections) {
     EXPECT_GT(last_ack(), usual + 2_s) << "1.25 MB take more than ten seconds";
 }
 
-TEST(Run, ReadsAllAtTheEndThoughTheNetworkIsSlow) {
+TEST(Run, reads_all_at_the_end_though_the_network_is_slow) {
     Plan plan = small_plan();
     plan.link.bytes_per_second = 200'000;
     for (ProducerPlan& producer : plan.producers) {
@@ -190,7 +190,7 @@ TEST(Run, ReadsAllAtTheEndThoughTheNetworkIsSlow) {
     EXPECT_EQ(record(plan).count("final_read_ended"), 2u);
 }
 
-TEST(Run, HasAnErrorForATopicThatCannotBeMade) {
+TEST(Run, has_an_error_for_a_topic_that_cannot_be_made) {
     Plan plan = small_plan();
     plan.topics.front().replication_factor = 4;
     const RunResult result = run(plan);

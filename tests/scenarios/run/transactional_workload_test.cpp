@@ -22,7 +22,7 @@ std::int64_t ended(const Recorded& run, bool commit) {
     return count;
 }
 
-TEST(TransactionalWorkload, SendsSoManyRecordsInEachTransaction) {
+TEST(TransactionalWorkload, sends_so_many_records_in_each_transaction) {
     const Recorded run = record(plan_with_transactions());
 
     EXPECT_TRUE(run.result.errors.empty());
@@ -37,7 +37,7 @@ TEST(TransactionalWorkload, SendsSoManyRecordsInEachTransaction) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(TransactionalWorkload, AbortsAsOftenAsThePlanSays) {
+TEST(TransactionalWorkload, aborts_as_often_as_the_plan_says) {
     Plan plan = plan_with_transactions();
     for (ProducerPlan& each : plan.producers) {
         each.transactions->abort_ratio = sim::Chance::percent(50);
@@ -49,7 +49,7 @@ TEST(TransactionalWorkload, AbortsAsOftenAsThePlanSays) {
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(TransactionalWorkload, EndsWhenAnotherProducerHasTakenOverItsTransactionalId) {
+TEST(TransactionalWorkload, ends_when_another_producer_has_taken_over_its_transactional_id) {
     Plan plan = plan_with_transactions();
     plan.producers[1].transactions->transactional_id = "payments-1";
     plan.producers[1].starts = 2_s;
@@ -64,7 +64,7 @@ TEST(TransactionalWorkload, EndsWhenAnotherProducerHasTakenOverItsTransactionalI
     EXPECT_EQ(run.result.verdict.result, checkers::Result::kHeld);
 }
 
-TEST(TransactionFaults, StrikeTheMessagesOfATransactionalId) {
+TEST(TransactionFaults, strike_the_messages_of_a_transactional_id) {
     Plan plan = plan_with_transactions();
     plan.faults = {fault_at(1_s,
                             fault::Message{.api = "EndTxn",

@@ -30,13 +30,13 @@ Recorded survive(std::vector<FaultPlan> faults) {
     return survive(plan);
 }
 
-TEST(FaultWithZooKeeper, ExpiresTheSessionOfABrokerThatThenRegistersAgain) {
+TEST(FaultWithZooKeeper, expires_the_session_of_a_broker_that_then_registers_again) {
     const Recorded run = survive({fault_at(1_s, fault::ExpireSession{"broker-2"})});
     EXPECT_EQ(run.all_by("broker_znode_created", "broker-2").size(), 2u);
     EXPECT_EQ(run.lives_of("broker-2"), 1u);
 }
 
-TEST(FaultWithZooKeeper, CannotExpireTheSessionOfAServer) {
+TEST(FaultWithZooKeeper, cannot_expire_the_session_of_a_server) {
     Plan plan = plan_with_zookeeper();
     plan.faults = {fault_at(1_s, fault::ExpireSession{"zookeeper-1"})};
     const RunResult result = run(plan);
@@ -45,7 +45,7 @@ TEST(FaultWithZooKeeper, CannotExpireTheSessionOfAServer) {
               "fault 1 (expire_session) never fired: zookeeper-1 is not a broker");
 }
 
-TEST(FaultWithZooKeeper, FindsTheLeaderOfTheEnsembleWhenItBegins) {
+TEST(FaultWithZooKeeper, finds_the_leader_of_the_ensemble_when_it_begins) {
     const Recorded run = survive({fault_at(0_s, fault::Crash{"zookeeper leader"}, 3_s),
                                   fault_at(3500_ms, fault::Pause{"zookeeper leader"}, 100_ms)});
     const std::vector<std::string> targets = run.texts("fault_began", "targets");
@@ -54,7 +54,7 @@ TEST(FaultWithZooKeeper, FindsTheLeaderOfTheEnsembleWhenItBegins) {
     EXPECT_EQ(run.lives_of(targets[0]), 2u);
 }
 
-TEST(FaultWithZooKeeper, StartsABrokerAgainUntilTheSessionOfItsLastProcessHasEnded) {
+TEST(FaultWithZooKeeper, starts_a_broker_again_until_the_session_of_its_last_process_has_ended) {
     Plan plan = plan_with_zookeeper();
     plan.phases.faults = 6_s;
     plan.faults = {fault_at(0_s, fault::Crash{"broker-2"}, 100_ms)};
@@ -65,7 +65,7 @@ TEST(FaultWithZooKeeper, StartsABrokerAgainUntilTheSessionOfItsLastProcessHasEnd
     EXPECT_LT(registrations[1], run.all("phase_began").at(2));  // The healing.
 }
 
-TEST(FaultWithZooKeeper, OfEachFamilyAffectsAServer) {
+TEST(FaultWithZooKeeper, of_each_family_affects_a_server) {
     const sim::DiskFault failing{.path = "*", .operation = sim::DiskOperation::kSync};
     const Recorded run =
         survive({fault_at(0_s, fault::ClockJump{"zookeepers", 3600_s}),
@@ -78,7 +78,7 @@ TEST(FaultWithZooKeeper, OfEachFamilyAffectsAServer) {
     EXPECT_EQ(run.count("host_lost_power"), 2u);
 }
 
-TEST(FaultWithZooKeeper, SelectsItsMessagesByName) {
+TEST(FaultWithZooKeeper, selects_its_messages_by_name) {
     using enum fault::Message::Side;
     std::vector<FaultPlan> faults;
     for (const auto& [api, side] :
@@ -94,7 +94,7 @@ TEST(FaultWithZooKeeper, SelectsItsMessagesByName) {
 }
 
 // The first bytes of a frame of ZooKeeper can be read as the header of a Produce request.
-TEST(FaultWithZooKeeper, OfKafkasRequestsSparesItsFrames) {
+TEST(FaultWithZooKeeper, of_kafkas_requests_spares_its_frames) {
     Plan plan = plan_with_zookeeper();
     plan.faults = {fault_at(0_s, fault::Message{.api = "Produce", .to = {"zookeepers"}})};
     const RunResult result = run(plan);
@@ -102,7 +102,7 @@ TEST(FaultWithZooKeeper, OfKafkasRequestsSparesItsFrames) {
     EXPECT_TRUE(result.errors[0].what.ends_with("nothing matched it"));
 }
 
-TEST(HealingWithZooKeeper, NeedsAMajorityOfTheServers) {
+TEST(HealingWithZooKeeper, needs_a_majority_of_the_servers) {
     Plan plan = plan_with_zookeeper();
     plan.phases.healing = {.what = HealingPlan::What::kCore,
                            .core = {"brokers", "zookeeper-1", "zookeeper-2"},

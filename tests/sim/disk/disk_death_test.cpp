@@ -8,7 +8,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(DiskOfTheDead, RefusesAHandleWhoseIncarnationIsOver) {
+TEST(DiskOfTheDead, refuses_a_handle_whose_incarnation_is_over) {
     DiskWorld world;
     std::optional<File> kept;
     world.run([&](Fiber& fiber, Disk& disk) {
@@ -46,7 +46,7 @@ struct LastWords {
     std::vector<DiskError>& errors;
 };
 
-TEST(DiskOfTheDead, IsOutOfReachForAFiberThatUnwinds) {
+TEST(DiskOfTheDead, is_out_of_reach_for_a_fiber_that_unwinds) {
     DiskWorld world;
     std::vector<DiskError> errors;
     const auto stuck = world.disk().install(
@@ -66,7 +66,7 @@ TEST(DiskOfTheDead, IsOutOfReachForAFiberThatUnwinds) {
     EXPECT_EQ(stuck.hits(), 1u);
 }
 
-TEST(DiskOfTheDead, LetsAFiberUnwindThatIsKilledAlone) {
+TEST(DiskOfTheDead, lets_a_fiber_unwind_that_is_killed_alone) {
     DiskWorld world;
     const auto stuck = world.disk().install(
         {.path = "/f", .operation = DiskOperation::kSync, .effect = disk_fault::Stuck{}});
@@ -190,7 +190,7 @@ private:
     std::uint64_t done_ = 0;
 };
 
-TEST(DiskOfTheDead, LeaksNothingInRandomKills) {
+TEST(DiskOfTheDead, leaks_nothing_in_random_kills) {
     for (std::uint64_t seed = 0; seed < 5; ++seed) {
         KillStorm storm(seed);
         storm.run(4000);
@@ -207,7 +207,7 @@ TEST(DiskOfTheDead, LeaksNothingInRandomKills) {
     }
 }
 
-TEST(DiskOfTheDead, RandomKillsAreTheSameForTheSameSeed) {
+TEST(DiskOfTheDead, random_kills_are_the_same_for_the_same_seed) {
     const auto hash = [] {
         KillStorm storm(11);
         storm.run(500);

@@ -10,7 +10,7 @@ namespace {
 
 using Names = std::vector<std::string>;
 
-TEST(Disk, CreatesDirectoriesWithTheirParentsAndListsSortedNames) {
+TEST(Disk, creates_directories_with_their_parents_and_lists_sorted_names) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         EXPECT_TRUE(disk.create_directory(fiber, "/data/orders-1"));
@@ -25,7 +25,7 @@ TEST(Disk, CreatesDirectoriesWithTheirParentsAndListsSortedNames) {
     });
 }
 
-TEST(Disk, OpensAsTheModeSays) {
+TEST(Disk, opens_as_the_mode_says) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         EXPECT_EQ(disk.open(fiber, "/f", OpenMode::kExisting).error(), DiskError::kNotFound);
@@ -36,7 +36,7 @@ TEST(Disk, OpensAsTheModeSays) {
     });
 }
 
-TEST(Disk, SaysWhatIsInTheWay) {
+TEST(Disk, says_what_is_in_the_way) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         must(disk.create_directory(fiber, "/d/e"));
@@ -66,7 +66,7 @@ TEST(Disk, SaysWhatIsInTheWay) {
     });
 }
 
-TEST(Disk, RenamesFilesAndReplacesWhatIsThere) {
+TEST(Disk, renames_files_and_replaces_what_is_there) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         must(open_or_die(fiber, disk, "/a").append(fiber, bytes_of("new")));
@@ -82,7 +82,7 @@ TEST(Disk, RenamesFilesAndReplacesWhatIsThere) {
     EXPECT_EQ(world.disk().used_bytes(), 4096);
 }
 
-TEST(Disk, RenamesDirectoriesWithAllThatLiesBelow) {
+TEST(Disk, renames_directories_with_all_that_lies_below) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         must(disk.create_directory(fiber, "/d/sub"));
@@ -109,7 +109,7 @@ TEST(Disk, RenamesDirectoriesWithAllThatLiesBelow) {
     EXPECT_EQ(world.text("/d-e"), "beside");
 }
 
-TEST(Disk, UnlinksAllThatLiesBelow) {
+TEST(Disk, unlinks_all_that_lies_below) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         must(disk.create_directory(fiber, "/d/a/b"));
@@ -122,7 +122,7 @@ TEST(Disk, UnlinksAllThatLiesBelow) {
     EXPECT_EQ(world.disk().used_bytes(), 0);
 }
 
-TEST(Disk, CountsPagesAndRunsOutOfThem) {
+TEST(Disk, counts_pages_and_runs_out_of_them) {
     DiskWorld world({.capacity_bytes = 3 * 4096});
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -140,7 +140,7 @@ TEST(Disk, CountsPagesAndRunsOutOfThem) {
     });
 }
 
-TEST(Disk, FreesAnUnlinkedFileWhenItsLastHandleGoes) {
+TEST(Disk, frees_an_unlinked_file_when_its_last_handle_goes) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -157,7 +157,7 @@ TEST(Disk, FreesAnUnlinkedFileWhenItsLastHandleGoes) {
     });
 }
 
-TEST(Disk, IsEmptyAfterAWipe) {
+TEST(Disk, is_empty_after_a_wipe) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         put_durably(fiber, disk, "/f", filled(10'000, 'x'));
@@ -174,7 +174,7 @@ TEST(Disk, IsEmptyAfterAWipe) {
     EXPECT_EQ(world.text("/f"), "anew");
 }
 
-TEST(Disk, TakesNoTimeForWhatTheCacheDoes) {
+TEST(Disk, takes_no_time_for_what_the_cache_does) {
     DiskWorld world;
     world.run([&](Fiber& fiber, Disk& disk) {
         must(disk.create_directory(fiber, "/d"));
@@ -202,7 +202,7 @@ struct Recorder : TraceSubscriber {
     std::string directory_synced;
 };
 
-TEST(Disk, ASyncOfADirectoryDoesNotReadTheCallersPathAfterItHasWaited) {
+TEST(Disk, a_sync_of_a_directory_does_not_read_the_callers_path_after_it_has_waited) {
     DiskWorld world;
     Recorder recorder;
     world.simulation().trace().subscribe(recorder);
@@ -219,7 +219,7 @@ TEST(Disk, ASyncOfADirectoryDoesNotReadTheCallersPathAfterItHasWaited) {
     EXPECT_EQ(recorder.directory_synced, "/d");
 }
 
-TEST(Disk, StatesWhatChangesItsStateAndNotEachWrite) {
+TEST(Disk, states_what_changes_its_state_and_not_each_write) {
     DiskWorld world(nothing_survives());
     Recorder recorder;
     world.simulation().trace().subscribe(recorder);

@@ -10,7 +10,7 @@ namespace {
 
 using namespace disk_fault;
 
-TEST(DiskFault, StrikesTheNthOperationOnPathsThatMatch) {
+TEST(DiskFault, strikes_the_nth_operation_on_paths_that_match) {
     DiskWorld world;
     const auto fault = world.disk().install(
         {.path = "/data/*.log", .operation = DiskOperation::kWrite, .when = FaultTiming::nth(2)});
@@ -28,7 +28,7 @@ TEST(DiskFault, StrikesTheNthOperationOnPathsThatMatch) {
     EXPECT_EQ(fault.hits(), 1u);
 }
 
-TEST(DiskFault, FailsEachOperationWithTheErrorThatItSays) {
+TEST(DiskFault, fails_each_operation_with_the_error_that_it_says) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         must(disk.create_directory(fiber, "/d"));
@@ -57,7 +57,7 @@ TEST(DiskFault, FailsEachOperationWithTheErrorThatItSays) {
     EXPECT_FALSE(world.disk().exists("/d/e"));
 }
 
-TEST(DiskFault, StrikesByChanceAndEndsWithItsGuard) {
+TEST(DiskFault, strikes_by_chance_and_ends_with_its_guard) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         int failed = 0;
@@ -76,7 +76,7 @@ TEST(DiskFault, StrikesByChanceAndEndsWithItsGuard) {
     });
 }
 
-TEST(DiskFault, LeavesPagesCleanButLostAfterAFailedSync) {
+TEST(DiskFault, leaves_pages_clean_but_lost_after_a_failed_sync) {
     DiskWorld world(everything_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         put_durably(fiber, disk, "/f", filled(8192, 'o'));
@@ -102,7 +102,7 @@ TEST(DiskFault, LeavesPagesCleanButLostAfterAFailedSync) {
     EXPECT_EQ(world.text("/f"), expected) << "only what was dirtied again is written";
 }
 
-TEST(DiskFault, LosesTheSizeWithThePagesOfAFailedSync) {
+TEST(DiskFault, loses_the_size_with_the_pages_of_a_failed_sync) {
     for (const bool rewritten : {false, true}) {
         DiskWorld world(everything_survives());
         const auto fault = world.disk().install({.path = "/f",
@@ -122,7 +122,7 @@ TEST(DiskFault, LosesTheSizeWithThePagesOfAFailedSync) {
     }
 }
 
-TEST(DiskFault, LiesAboutASyncUntilTheNextHonestOne) {
+TEST(DiskFault, lies_about_a_sync_until_the_next_honest_one) {
     for (const bool honest : {false, true}) {
         DiskWorld world(nothing_survives());
         world.run([&](Fiber& fiber, Disk& disk) {
@@ -149,7 +149,7 @@ TEST(DiskFault, LiesAboutASyncUntilTheNextHonestOne) {
     }
 }
 
-TEST(DiskFault, SlowsDownByAnExtraDuration) {
+TEST(DiskFault, slows_down_by_an_extra_duration) {
     DiskWorld world;
     const auto fault = world.disk().install(
         {.path = "/f", .operation = DiskOperation::kWrite, .effect = Slow{3_s}});
@@ -159,7 +159,7 @@ TEST(DiskFault, SlowsDownByAnExtraDuration) {
     });
 }
 
-TEST(DiskFault, HoldsUpOperationsUntilReleasedOrRemoved) {
+TEST(DiskFault, holds_up_operations_until_released_or_removed) {
     DiskWorld world;
     std::optional<DiskFaultGuard> fault(world.disk().install(
         {.path = "/f", .operation = DiskOperation::kWrite, .effect = Stuck{}}));
@@ -184,7 +184,7 @@ int bits_that_differ(const Bytes& a, const Bytes& b) {
     return bits;
 }
 
-TEST(DiskFault, RotsOneBitOfWhatIsReadForGood) {
+TEST(DiskFault, rots_one_bit_of_what_is_read_for_good) {
     DiskWorld world(everything_survives());
     const Bytes original = filled(9000, 'x');
     world.run([&](Fiber& fiber, Disk& disk) { put_durably(fiber, disk, "/f", original); });
@@ -202,7 +202,7 @@ TEST(DiskFault, RotsOneBitOfWhatIsReadForGood) {
     EXPECT_EQ(bits_that_differ(*world.disk().peek("/f"), original), 1) << "at rest";
 }
 
-TEST(DiskFault, LetsTestsCorruptBytesAtRest) {
+TEST(DiskFault, lets_tests_corrupt_bytes_at_rest) {
     DiskWorld world(nothing_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         put_durably(fiber, disk, "/f", bytes_of("abc"));
@@ -219,7 +219,7 @@ TEST(DiskFault, LetsTestsCorruptBytesAtRest) {
     EXPECT_EQ(world.text("/f"), "acc");
 }
 
-TEST(DiskFault, MisdirectsAWriteToAnotherPageOfTheFile) {
+TEST(DiskFault, misdirects_a_write_to_another_page_of_the_file) {
     DiskWorld world;
     const auto fault = world.disk().install({.path = "/f",
                                              .operation = DiskOperation::kWrite,
@@ -237,7 +237,7 @@ TEST(DiskFault, MisdirectsAWriteToAnotherPageOfTheFile) {
     EXPECT_TRUE(landed == 0 || landed == 4096) << landed;
 }
 
-TEST(DiskFault, MisdirectsAWriteToAnotherFile) {
+TEST(DiskFault, misdirects_a_write_to_another_file) {
     DiskWorld world;
     const auto fault = world.disk().install(
         {.path = "/f", .operation = DiskOperation::kWrite, .effect = Misdirects{.onto = "/g*"}});
@@ -252,7 +252,7 @@ TEST(DiskFault, MisdirectsAWriteToAnotherFile) {
     EXPECT_EQ(world.text("/good"), "oone") << "it does not grow";
 }
 
-TEST(DiskFaultDeathTest, CannotHaveAnEffectThatItsOperationCannotHave) {
+TEST(DiskFaultDeathTest, cannot_have_an_effect_that_its_operation_cannot_have) {
     DiskWorld world;
     EXPECT_DEATH((void)world.disk().install(
                      {.path = "*", .operation = DiskOperation::kRead, .effect = LosesPages{}}),

@@ -9,7 +9,7 @@
 namespace assize::sim {
 namespace {
 
-TEST(File, ReadsWhatWasWrittenUpToItsEnd) {
+TEST(File, reads_what_was_written_up_to_its_end) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -29,7 +29,7 @@ TEST(File, ReadsWhatWasWrittenUpToItsEnd) {
     });
 }
 
-TEST(File, HasHolesThatReadAsZeros) {
+TEST(File, has_holes_that_read_as_zeros) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -47,7 +47,7 @@ TEST(File, HasHolesThatReadAsZeros) {
     EXPECT_EQ(world.text("/f"), "yy" + std::string(5998, '\0'));
 }
 
-TEST(File, RefusesOffsetsThatCannotBe) {
+TEST(File, refuses_offsets_that_cannot_be) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -63,7 +63,7 @@ TEST(File, RefusesOffsetsThatCannotBe) {
     });
 }
 
-TEST(File, RefusesEverythingOnceClosedOrMovedFrom) {
+TEST(File, refuses_everything_once_closed_or_moved_from) {
     DiskWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -87,7 +87,7 @@ TEST(File, RefusesEverythingOnceClosedOrMovedFrom) {
     });
 }
 
-TEST(File, ComesFromTheDeviceAfterAPowerLoss) {
+TEST(File, comes_from_the_device_after_a_power_loss) {
     DiskWorld world(
         {.read_latency = LatencyDistribution::fixed(100_us), .bytes_per_second = 4'096'000});
     world.run([](Fiber& fiber, Disk& disk) { put_durably(fiber, disk, "/f", filled(9000, 'x')); });
@@ -106,7 +106,7 @@ TEST(File, ComesFromTheDeviceAfterAPowerLoss) {
     });
 }
 
-TEST(File, IsSyncedInTheTimeThatLatencyAndBandwidthTake) {
+TEST(File, is_synced_in_the_time_that_latency_and_bandwidth_take) {
     DiskWorld world(
         {.sync_latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 4'096'000});
     world.run([&](Fiber& fiber, Disk& disk) {
@@ -119,7 +119,7 @@ TEST(File, IsSyncedInTheTimeThatLatencyAndBandwidthTake) {
     });
 }
 
-TEST(File, QueuesForTheDeviceWithAllOthers) {
+TEST(File, queues_for_the_device_with_all_others) {
     DiskWorld world(
         {.sync_latency = LatencyDistribution::fixed(1_ms), .bytes_per_second = 4'096'000'000});
     std::vector<std::pair<std::string, Duration>> done;

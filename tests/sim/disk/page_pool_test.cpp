@@ -42,7 +42,7 @@ private:
     Host& other_;
 };
 
-TEST(PagePool, EqualFilesOfTwoDisksUseMemoryOnceAndSpaceOnEach) {
+TEST(PagePool, equal_files_of_two_disks_use_memory_once_and_space_on_each) {
     ReplicaWorld world;
     EXPECT_EQ(world.pages_used(), 4u);
     EXPECT_EQ(world.disk().used_bytes(), 4 * 4096);
@@ -50,7 +50,7 @@ TEST(PagePool, EqualFilesOfTwoDisksUseMemoryOnceAndSpaceOnEach) {
     EXPECT_EQ(world.other_text(), replica_text());
 }
 
-TEST(PagePool, CorruptionChangesOneDiskAndCopiesOnePage) {
+TEST(PagePool, corruption_changes_one_disk_and_copies_one_page) {
     ReplicaWorld world;
     must(world.disk().corrupt("/f", 5000, std::byte{1}));
     std::string corrupted = replica_text();
@@ -60,7 +60,7 @@ TEST(PagePool, CorruptionChangesOneDiskAndCopiesOnePage) {
     EXPECT_EQ(world.pages_used(), 5u);
 }
 
-TEST(PagePool, WritesAndTruncationsChangeOneDisk) {
+TEST(PagePool, writes_and_truncations_change_one_disk) {
     ReplicaWorld world;
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -72,7 +72,7 @@ TEST(PagePool, WritesAndTruncationsChangeOneDisk) {
     EXPECT_EQ(world.other_text(), replica_text());
 }
 
-TEST(PagePool, LostAndTornPagesOfAPowerLossChangeOneDisk) {
+TEST(PagePool, lost_and_torn_pages_of_a_power_loss_change_one_disk) {
     int damaged = 0;
     for (std::uint64_t seed = 0; seed < 50; ++seed) {
         ReplicaWorld world(pages_choose(Chance::percent(70), Chance::percent(50)), seed);
@@ -83,14 +83,14 @@ TEST(PagePool, LostAndTornPagesOfAPowerLossChangeOneDisk) {
     EXPECT_GT(damaged, 25);
 }
 
-TEST(PagePool, PagesThatSurviveAPowerLossAreSharedAgain) {
+TEST(PagePool, pages_that_survive_a_power_loss_are_shared_again) {
     ReplicaWorld world(everything_survives());
     world.cut_power();
     EXPECT_EQ(world.text("/f"), replica_text());
     EXPECT_EQ(world.pages_used(), 4u);
 }
 
-TEST(PagePool, AChangedPageIsNotTakenForItsOldBytes) {
+TEST(PagePool, a_changed_page_is_not_taken_for_its_old_bytes) {
     PagePool pool;
     PagePool::Buffer first = pool.take();
     first.edit().fill(std::byte{1});
@@ -107,7 +107,7 @@ TEST(PagePool, AChangedPageIsNotTakenForItsOldBytes) {
     EXPECT_EQ(pool.pages_used(), 2u);
 }
 
-TEST(PagePool, ThePagesOfDeletedFilesAreUsedAgain) {
+TEST(PagePool, the_pages_of_deleted_files_are_used_again) {
     ReplicaWorld world;
     const std::size_t allocated = world.simulation().pages().pages_allocated();
     world.run([](Fiber& fiber, Disk& disk) {

@@ -14,7 +14,7 @@ void write_four_pages_over_one(Fiber& fiber, Disk& disk) {
     must(file.pwrite(fiber, 0, filled(4 * 4096, 'n')));
 }
 
-TEST(PowerLoss, LeavesWhatWasSyncedAndNothingElseAtWorst) {
+TEST(PowerLoss, leaves_what_was_synced_and_nothing_else_at_worst) {
     DiskWorld world(nothing_survives());
     world.run(write_four_pages_over_one);
     EXPECT_EQ(world.text("/f"), std::string(4 * 4096, 'n')) << "a crash loses nothing";
@@ -23,7 +23,7 @@ TEST(PowerLoss, LeavesWhatWasSyncedAndNothingElseAtWorst) {
     EXPECT_EQ(world.disk().used_bytes(), 4096);
 }
 
-TEST(PowerLoss, LeavesEverythingAtBest) {
+TEST(PowerLoss, leaves_everything_at_best) {
     DiskWorld world(everything_survives());
     world.run(write_four_pages_over_one);
     world.run([](Fiber& fiber, Disk& disk) { open_or_die(fiber, disk, "/g"); });
@@ -33,7 +33,7 @@ TEST(PowerLoss, LeavesEverythingAtBest) {
     EXPECT_EQ(world.disk().used_bytes(), 4 * 4096);
 }
 
-TEST(PowerLoss, GivesEachPageItsOwnFate) {
+TEST(PowerLoss, gives_each_page_its_own_fate) {
     std::set<std::string> outcomes;
     for (std::uint64_t seed = 0; seed < 200; ++seed) {
         DiskWorld world(pages_choose(Chance::percent(50), Chance::never()), seed);
@@ -52,7 +52,7 @@ TEST(PowerLoss, GivesEachPageItsOwnFate) {
     }
 }
 
-TEST(PowerLoss, TearsPagesAtSectors) {
+TEST(PowerLoss, tears_pages_at_sectors) {
     std::set<std::string> outcomes;
     for (std::uint64_t seed = 0; seed < 50; ++seed) {
         DiskWorld world(pages_choose(Chance::never(), Chance::always()), seed);
@@ -72,7 +72,7 @@ TEST(PowerLoss, TearsPagesAtSectors) {
     EXPECT_GT(outcomes.size(), 30u);
 }
 
-TEST(PowerLoss, MayUndoATruncationThatNoSyncCovered) {
+TEST(PowerLoss, may_undo_a_truncation_that_no_sync_covered) {
     std::set<std::string> outcomes;
     for (std::uint64_t seed = 0; seed < 100; ++seed) {
         DiskWorld world({}, seed);
@@ -89,7 +89,7 @@ TEST(PowerLoss, MayUndoATruncationThatNoSyncCovered) {
               (std::set<std::string>{"long ago", "long", "long!", std::string("long\0", 5)}));
 }
 
-TEST(PowerLoss, DoesNotCutWhatASyncedTruncationLeft) {
+TEST(PowerLoss, does_not_cut_what_a_synced_truncation_left) {
     DiskWorld world(nothing_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         put_durably(fiber, disk, "/f", filled(3 * 4096, 'x'));
@@ -103,7 +103,7 @@ TEST(PowerLoss, DoesNotCutWhatASyncedTruncationLeft) {
     EXPECT_EQ(world.text("/f"), std::string(5000, 'x') + std::string(5000, '\0'));
 }
 
-TEST(PowerLoss, TakesFilesWhoseDirectoryWasNotSynced) {
+TEST(PowerLoss, takes_files_whose_directory_was_not_synced) {
     DiskWorld world(nothing_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         File file = open_or_die(fiber, disk, "/f");
@@ -115,7 +115,7 @@ TEST(PowerLoss, TakesFilesWhoseDirectoryWasNotSynced) {
     EXPECT_EQ(world.disk().used_bytes(), 0);
 }
 
-TEST(PowerLoss, KeepsAPrefixOfTheDirectoryChangesInTheirOrder) {
+TEST(PowerLoss, keeps_a_prefix_of_the_directory_changes_in_their_order) {
     std::set<std::string> outcomes;
     for (std::uint64_t seed = 0; seed < 200; ++seed) {
         DiskWorld world({}, seed);
@@ -135,7 +135,7 @@ TEST(PowerLoss, KeepsAPrefixOfTheDirectoryChangesInTheirOrder) {
     EXPECT_EQ(outcomes, (std::set<std::string>{"12", "2-", "2-d", "--d"}));
 }
 
-TEST(PowerLoss, SparesWhatASyncOfTheDirectoryCovered) {
+TEST(PowerLoss, spares_what_a_sync_of_the_directory_covered) {
     DiskWorld world(nothing_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         must(disk.create_directory(fiber, "/a"));
@@ -155,7 +155,7 @@ TEST(PowerLoss, SparesWhatASyncOfTheDirectoryCovered) {
     EXPECT_FALSE(world.disk().exists("/c"));
 }
 
-TEST(PowerLoss, SparesARenameWhenEitherDirectoryWasSynced) {
+TEST(PowerLoss, spares_a_rename_when_either_directory_was_synced) {
     for (const char* synced : {"/from", "/to", "/"}) {
         DiskWorld world(nothing_survives());
         world.run([&](Fiber& fiber, Disk& disk) {
@@ -172,7 +172,7 @@ TEST(PowerLoss, SparesARenameWhenEitherDirectoryWasSynced) {
     }
 }
 
-TEST(PowerLoss, BringsBackAFileThatWasUnlinkedAndStillOpen) {
+TEST(PowerLoss, brings_back_a_file_that_was_unlinked_and_still_open) {
     DiskWorld world(nothing_survives());
     world.start([](Fiber& fiber, Disk& disk) {
         put_durably(fiber, disk, "/f", bytes_of("back"));
@@ -211,14 +211,14 @@ std::string after_power_loss_during_a_sync(Duration at, DiskProfile profile) {
     return *world.text("/f");
 }
 
-TEST(PowerLoss, FindsDurableExactlyWhatWasDirtyWhenTheSyncStarted) {
+TEST(PowerLoss, finds_durable_exactly_what_was_dirty_when_the_sync_started) {
     EXPECT_EQ(after_power_loss_during_a_sync(900_us, nothing_survives()), "old");
     EXPECT_EQ(after_power_loss_during_a_sync(2_ms, nothing_survives()), "aad");
     EXPECT_EQ(after_power_loss_during_a_sync(900_us, everything_survives()), "bbbb");
     EXPECT_EQ(after_power_loss_during_a_sync(2_ms, everything_survives()), "bbbb");
 }
 
-TEST(PowerLoss, FindsDurableWhatACrashedProcessBeganToSync) {
+TEST(PowerLoss, finds_durable_what_a_crashed_process_began_to_sync) {
     DiskProfile profile = nothing_survives();
     profile.sync_latency = LatencyDistribution::fixed(1_ms);
     DiskWorld world(profile);
@@ -235,7 +235,7 @@ TEST(PowerLoss, FindsDurableWhatACrashedProcessBeganToSync) {
     EXPECT_EQ(world.text("/f"), "begun");
 }
 
-TEST(PowerLoss, CanFollowCutsOfAFileOnBothSidesOfASync) {
+TEST(PowerLoss, can_follow_cuts_of_a_file_on_both_sides_of_a_sync) {
     DiskWorld world(everything_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         put_durably(fiber, disk, "/f", filled(8192, 'o'));
@@ -253,7 +253,7 @@ TEST(PowerLoss, CanFollowCutsOfAFileOnBothSidesOfASync) {
     EXPECT_EQ(world.text("/f"), std::string(4096, 'o') + "!");
 }
 
-TEST(PowerLoss, FindsDurableTheOlderHalfOfVeryManyDirectoryChanges) {
+TEST(PowerLoss, finds_durable_the_older_half_of_very_many_directory_changes) {
     DiskWorld world(nothing_survives());
     world.run([](Fiber& fiber, Disk& disk) {
         for (std::size_t i = 0; i <= Directories::kPendingMax; ++i) {
@@ -265,7 +265,7 @@ TEST(PowerLoss, FindsDurableTheOlderHalfOfVeryManyDirectoryChanges) {
     EXPECT_FALSE(world.disk().exists("/" + std::to_string(Directories::kPendingMax)));
 }
 
-TEST(PowerLoss, ComesOutTheSameForTheSameSeed) {
+TEST(PowerLoss, comes_out_the_same_for_the_same_seed) {
     const auto outcome = [] {
         DiskWorld world(pages_choose(Chance::percent(40), Chance::percent(30)), 7);
         world.run(write_four_pages_over_one);

@@ -288,16 +288,16 @@ void try_commands(const DiskProfile& profile, ModelDisk::Extent extent) {
     }
 }
 
-RC_GTEST_PROP(Survival, OfNothingUnsyncedIsExact, ()) {
+RC_GTEST_PROP(Survival, of_nothing_unsynced_is_exact, ()) {
     try_commands(nothing_survives(), ModelDisk::Extent::kNothing);
 }
-RC_GTEST_PROP(Survival, OfEverythingUnsyncedIsExact, ()) {
+RC_GTEST_PROP(Survival, of_everything_unsynced_is_exact, ()) {
     try_commands(everything_survives(), ModelDisk::Extent::kEverything);
 }
-RC_GTEST_PROP(Survival, OfPagesByChanceIsAmongWhatMaySurvive, ()) {
+RC_GTEST_PROP(Survival, of_pages_by_chance_is_among_what_may_survive, ()) {
     try_commands({}, ModelDisk::Extent::kSome);
 }
-RC_GTEST_PROP(Survival, OfTornPagesIsAmongWhatMaySurvive, ()) {
+RC_GTEST_PROP(Survival, of_torn_pages_is_among_what_may_survive, ()) {
     try_commands(pages_choose(Chance::percent(20), Chance::percent(70)), ModelDisk::Extent::kSome);
 }
 

@@ -17,14 +17,14 @@ Event event(std::uint64_t argument) {
     return Event{[](void*, std::uint64_t) noexcept {}, nullptr, argument};
 }
 
-TEST(EventQueue, AnEmptyQueueIsNeverDue) {
+TEST(EventQueue, an_empty_queue_is_never_due) {
     PostingOrder order;
     EventQueue queue(order);
     EXPECT_TRUE(queue.empty());
     EXPECT_EQ(queue.next_time(), Instant::never());
 }
 
-TEST(EventQueue, WhatWasPostedFirstForAnInstantHappensFirst) {
+TEST(EventQueue, what_was_posted_first_for_an_instant_happens_first) {
     PostingOrder order;
     EventQueue queue(order);
     for (std::uint64_t i = 0; i < 100; ++i) queue.push(Instant::origin() + 1_s, event(i));
@@ -35,7 +35,7 @@ TEST(EventQueue, WhatWasPostedFirstForAnInstantHappensFirst) {
     EXPECT_TRUE(queue.empty());
 }
 
-TEST(EventQueue, ATicketRevertsItsOwnEventOnly) {
+TEST(EventQueue, a_ticket_reverts_its_own_event_only) {
     PostingOrder order;
     EventQueue queue(order);
     const auto ticket = queue.push(Instant::origin(), event(1));
@@ -51,7 +51,7 @@ TEST(EventQueue, ATicketRevertsItsOwnEventOnly) {
 }
 
 // The specification is a sorted map of (time, order of posting).
-RC_GTEST_PROP(EventQueue, HappensAsASortedMapWould, (std::uint64_t seed)) {
+RC_GTEST_PROP(EventQueue, happens_as_a_sorted_map_would, (std::uint64_t seed)) {
     Random random(seed);
     PostingOrder order;
     EventQueue queue(order);
@@ -86,7 +86,7 @@ RC_GTEST_PROP(EventQueue, HappensAsASortedMapWould, (std::uint64_t seed)) {
               (expected.empty() ? Instant::never() : expected.begin()->first.first));
 }
 
-RC_GTEST_PROP(EventQueue, TwoQueuesThatShareAnOrderHappenAsOne, (std::uint64_t seed)) {
+RC_GTEST_PROP(EventQueue, two_queues_that_share_an_order_happen_as_one, (std::uint64_t seed)) {
     Random random(seed);
     PostingOrder order;
     EventQueue queues[]{EventQueue(order), EventQueue(order)};
@@ -111,7 +111,7 @@ RC_GTEST_PROP(EventQueue, TwoQueuesThatShareAnOrderHappenAsOne, (std::uint64_t s
     }
 }
 
-TEST(EventQueue, AnEmptyQueueIsNotBeforeAnother) {
+TEST(EventQueue, an_empty_queue_is_not_before_another) {
     PostingOrder order;
     EventQueue empty(order);
     EventQueue queue(order);
@@ -121,7 +121,7 @@ TEST(EventQueue, AnEmptyQueueIsNotBeforeAnother) {
     EXPECT_TRUE(queue.is_before(empty));
 }
 
-TEST(EventQueue, TakingBackMostOfManyLeavesTheRestInOrder) {
+TEST(EventQueue, taking_back_most_of_many_leaves_the_rest_in_order) {
     PostingOrder order;
     EventQueue queue(order);
     std::vector<EventQueue::Ticket> tickets;

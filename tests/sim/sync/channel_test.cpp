@@ -15,7 +15,7 @@ namespace {
 
 using ChannelTest = SyncWorld;
 
-TEST_F(ChannelTest, ValuesComeOutInTheOrderInWhichTheyWentIn) {
+TEST_F(ChannelTest, values_come_out_in_the_order_in_which_they_went_in) {
     std::vector<int> received;
     begin([&](Fiber& fiber) {
         Channel<int> channel(3);
@@ -31,7 +31,7 @@ TEST_F(ChannelTest, ValuesComeOutInTheOrderInWhichTheyWentIn) {
     for (int i = 0; i < 20; ++i) EXPECT_EQ(received[static_cast<std::size_t>(i)], i);
 }
 
-TEST_F(ChannelTest, AFullChannelMakesTheSenderWait) {
+TEST_F(ChannelTest, a_full_channel_makes_the_sender_wait) {
     begin([&](Fiber& fiber) {
         Channel<int> channel(2);
         EXPECT_TRUE(channel.try_send(1));
@@ -46,7 +46,7 @@ TEST_F(ChannelTest, AFullChannelMakesTheSenderWait) {
     simulation_.run_until_idle();
 }
 
-TEST_F(ChannelTest, AnEmptyChannelMakesTheReceiverWait) {
+TEST_F(ChannelTest, an_empty_channel_makes_the_receiver_wait) {
     begin([&](Fiber& fiber) {
         Channel<int> channel(2);
         EXPECT_EQ(channel.try_receive(), std::nullopt);
@@ -58,7 +58,7 @@ TEST_F(ChannelTest, AnEmptyChannelMakesTheReceiverWait) {
     simulation_.run_until_idle();
 }
 
-TEST_F(ChannelTest, ClosingLetsTheRestOutAndNothingIn) {
+TEST_F(ChannelTest, closing_lets_the_rest_out_and_nothing_in) {
     begin([&](Fiber& fiber) {
         Channel<std::unique_ptr<int>> channel(2);
         EXPECT_TRUE(channel.try_send(std::make_unique<int>(1)));
@@ -71,7 +71,7 @@ TEST_F(ChannelTest, ClosingLetsTheRestOutAndNothingIn) {
     simulation_.run_until_idle();
 }
 
-TEST_F(ChannelTest, ClosingWakesThoseWhoWait) {
+TEST_F(ChannelTest, closing_wakes_those_who_wait) {
     begin([&](Fiber& fiber) {
         Channel<int> channel(1);
         TaskGroup group(fiber);
@@ -90,7 +90,7 @@ TEST_F(ChannelTest, ClosingWakesThoseWhoWait) {
 }
 
 // The receiver is woken for a value and killed before it runs: another one must get the value.
-TEST_F(ChannelTest, AKilledReceiverDoesNotTakeItsValueWithIt) {
+TEST_F(ChannelTest, a_killed_receiver_does_not_take_its_value_with_it) {
     begin([&](Fiber& fiber) {
         Channel<int> channel(4);
         TaskGroup survivors(fiber);

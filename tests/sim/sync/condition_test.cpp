@@ -10,7 +10,7 @@ namespace {
 
 using ConditionTest = SyncWorld;
 
-TEST_F(ConditionTest, NotifyingWakesTheLongestWaiter) {
+TEST_F(ConditionTest, notifying_wakes_the_longest_waiter) {
     begin([&](Fiber& fiber) {
         Condition condition;
         TaskGroup group(fiber);
@@ -31,7 +31,7 @@ TEST_F(ConditionTest, NotifyingWakesTheLongestWaiter) {
     EXPECT_EQ(notes_, (Notes{"a", "b", "c"}));
 }
 
-TEST_F(ConditionTest, WaitingEndsAtTheDeadline) {
+TEST_F(ConditionTest, waiting_ends_at_the_deadline) {
     begin([&](Fiber& fiber) {
         Condition condition;
         EXPECT_EQ(condition.wait(fiber, fiber.after(3_ms)), Wake::kTimedOut);
@@ -43,7 +43,7 @@ TEST_F(ConditionTest, WaitingEndsAtTheDeadline) {
     simulation_.run_until_idle();
 }
 
-TEST_F(ConditionTest, WakingIsAHintAndThePredicateDecides) {
+TEST_F(ConditionTest, waking_is_a_hint_and_the_predicate_decides) {
     begin([&](Fiber& fiber) {
         Condition condition;
         int value = 0;

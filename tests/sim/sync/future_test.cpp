@@ -14,7 +14,7 @@ namespace {
 
 using FutureTest = SyncWorld;
 
-TEST_F(FutureTest, EverybodyWhoWaitsGetsTheValue) {
+TEST_F(FutureTest, everybody_who_waits_gets_the_value) {
     begin([&](Fiber& fiber) {
         Promise<std::string> promise;
         TaskGroup group(fiber);
@@ -33,7 +33,7 @@ TEST_F(FutureTest, EverybodyWhoWaitsGetsTheValue) {
     EXPECT_EQ(notes_, (Notes{"here", "here", "here"}));
 }
 
-TEST_F(FutureTest, WaitingEndsAtTheDeadline) {
+TEST_F(FutureTest, waiting_ends_at_the_deadline) {
     begin([&](Fiber& fiber) {
         const Promise<int> promise;
         EXPECT_EQ(promise.future().get(fiber, fiber.after(2_ms)).error(), FutureError::kTimedOut);
@@ -42,7 +42,7 @@ TEST_F(FutureTest, WaitingEndsAtTheDeadline) {
     simulation_.run_until_idle();
 }
 
-TEST_F(FutureTest, APromiseThatGoesUnkeptBreaksItsFuture) {
+TEST_F(FutureTest, a_promise_that_goes_unkept_breaks_its_future) {
     begin([&](Fiber& fiber) {
         std::optional<Promise<int>> promise(std::in_place);
         const Future<int> future = promise->future();
@@ -52,7 +52,7 @@ TEST_F(FutureTest, APromiseThatGoesUnkeptBreaksItsFuture) {
     simulation_.run_until_idle();
 }
 
-TEST(FutureDeathTest, APromiseIsKeptOnce) {
+TEST(FutureDeathTest, a_promise_is_kept_once) {
     const auto misuse = [] {
         Promise<int> promise;
         promise.set(1);

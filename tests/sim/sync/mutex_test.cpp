@@ -13,7 +13,7 @@ namespace {
 
 using MutexTest = SyncWorld;
 
-TEST_F(MutexTest, TheMutexIsHandedToTheLongestWaiter) {
+TEST_F(MutexTest, the_mutex_is_handed_to_the_longest_waiter) {
     begin([&](Fiber& fiber) {
         Mutex mutex;
         TaskGroup group(fiber);
@@ -33,7 +33,7 @@ TEST_F(MutexTest, TheMutexIsHandedToTheLongestWaiter) {
     EXPECT_EQ(simulation_.now(), Instant::origin() + 6_ms);
 }
 
-TEST_F(MutexTest, AWaiterThatTimesOutDoesNotHoldTheMutex) {
+TEST_F(MutexTest, a_waiter_that_times_out_does_not_hold_the_mutex) {
     begin([&](Fiber& fiber) {
         Mutex mutex;
         TaskGroup group(fiber);
@@ -50,7 +50,7 @@ TEST_F(MutexTest, AWaiterThatTimesOutDoesNotHoldTheMutex) {
 }
 
 // The mutex is handed over to a fiber that is killed at the same instant: the next one must get it.
-TEST_F(MutexTest, AKilledFiberPassesTheMutexOn) {
+TEST_F(MutexTest, a_killed_fiber_passes_the_mutex_on) {
     begin([&](Fiber& fiber) {
         Mutex mutex;
         TaskGroup survivors(fiber);
@@ -72,7 +72,7 @@ TEST_F(MutexTest, AKilledFiberPassesTheMutexOn) {
     EXPECT_EQ(notes_, Notes{"got it"});
 }
 
-TEST(MutexDeathTest, AFiberCannotLockWhatItHolds) {
+TEST(MutexDeathTest, a_fiber_cannot_lock_what_it_holds) {
     const auto misuse = [] {
         Simulation simulation(SimulationOptions{.seed = 1});
         simulation.add_host({.name = "h"}).start("p", [](Fiber& fiber) {

@@ -26,7 +26,7 @@ protected:
     }
 };
 
-TEST_F(TaskGroupTest, WaitingEndsWhenAllHaveEnded) {
+TEST_F(TaskGroupTest, waiting_ends_when_all_have_ended) {
     begin([&](Fiber& fiber) {
         TaskGroup group(fiber);
         for (int ms = 1; ms <= 3; ++ms) {
@@ -41,7 +41,7 @@ TEST_F(TaskGroupTest, WaitingEndsWhenAllHaveEnded) {
     simulation_.run_until_idle();
 }
 
-TEST_F(TaskGroupTest, AGroupThatGoesKillsItsTasksAndWaitsForThem) {
+TEST_F(TaskGroupTest, a_group_that_goes_kills_its_tasks_and_waits_for_them) {
     begin([&](Fiber& fiber) {
         {
             TaskGroup group(fiber);
@@ -56,7 +56,7 @@ TEST_F(TaskGroupTest, AGroupThatGoesKillsItsTasksAndWaitsForThem) {
     EXPECT_EQ(notes_, (Notes{"second", "first", "after the group"}));
 }
 
-TEST_F(TaskGroupTest, ATaskThatAnotherSpawnsWhileTheGroupGoesIsKilledToo) {
+TEST_F(TaskGroupTest, a_task_that_another_spawns_while_the_group_goes_is_killed_too) {
     class Telling {
     public:
         explicit Telling(Condition& condition) : condition_(condition) {}
@@ -92,7 +92,7 @@ TEST_F(TaskGroupTest, ATaskThatAnotherSpawnsWhileTheGroupGoesIsKilledToo) {
     EXPECT_EQ(notes_, (Notes{"after the group"}));
 }
 
-TEST_F(TaskGroupTest, TasksUnwindBeforeTheScopeThatTheyUseEvenWhenTheProcessDies) {
+TEST_F(TaskGroupTest, tasks_unwind_before_the_scope_that_they_use_even_when_the_process_dies) {
     Process& process = begin([&](Fiber& fiber) {
         const Noting outer{*this, "scope"};
         TaskGroup group(fiber);
@@ -111,7 +111,7 @@ TEST_F(TaskGroupTest, TasksUnwindBeforeTheScopeThatTheyUseEvenWhenTheProcessDies
 }
 
 // An exception ends the scope while its tasks wait for each other.
-TEST_F(TaskGroupTest, AnExceptionLeavesTheScopeAfterItsTasks) {
+TEST_F(TaskGroupTest, an_exception_leaves_the_scope_after_its_tasks) {
     begin([&](Fiber& fiber) {
         try {
             TaskGroup group(fiber);
@@ -128,7 +128,7 @@ TEST_F(TaskGroupTest, AnExceptionLeavesTheScopeAfterItsTasks) {
     EXPECT_EQ(notes_, (Notes{"task", "caught", "went on"}));
 }
 
-TEST_F(TaskGroupTest, AProcessKilledWhileAGroupGoesUnwindsAsUsual) {
+TEST_F(TaskGroupTest, a_process_killed_while_a_group_goes_unwinds_as_usual) {
     Process* process = nullptr;
     process = &begin([&](Fiber& fiber) {
         const Noting outer{*this, "scope"};

@@ -140,7 +140,7 @@ TEST_F(LeaderOfAnEarlierEpoch, the_high_watermark_must_cover_a_new_replica_that_
     EXPECT_EQ(told.violated(), "isr_reaches_high_watermark");
 }
 
-TEST_F(ControllerCheckerTest, ADecisionThatIsNotCommittedDoesNotCount) {
+TEST_F(ControllerCheckerTest, a_decision_that_is_not_committed_does_not_count) {
     commit(partition());
     auto lost = partition();
     lost.isr = {9};
@@ -149,7 +149,8 @@ TEST_F(ControllerCheckerTest, ADecisionThatIsNotCommittedDoesNotCount) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ControllerCheckerTest, ADecisionOfAnOldLeaderWhereOthersCommittedBeforeDoesNotCount) {
+TEST_F(ControllerCheckerTest,
+       a_decision_of_an_old_leader_where_others_committed_before_does_not_count) {
     commit(partition());
     end_ -= 1;
     auto zombies = partition();

@@ -150,7 +150,7 @@ protected:
     KraftCheckerOfOneVoter() : KraftCheckerTest({1}) {}
 };
 
-TEST_F(KraftCheckerOfOneVoter, TakesNothingBackWhenABrokerLosesItsLog) {
+TEST_F(KraftCheckerOfOneVoter, takes_nothing_back_when_a_broker_loses_its_log) {
     told.lose_power(2);
     told.start(2);
     load(2, 0);
@@ -161,7 +161,7 @@ TEST_F(KraftCheckerOfOneVoter, TakesNothingBackWhenABrokerLosesItsLog) {
 }
 
 /// It commits records before they are on its disk.
-TEST_F(KraftCheckerOfOneVoter, LosesCommittedMetadataWithItsPower) {
+TEST_F(KraftCheckerOfOneVoter, loses_committed_metadata_with_its_power) {
     told.lose_power(1);
     told.start(1);
     load(1, 0);
@@ -169,7 +169,7 @@ TEST_F(KraftCheckerOfOneVoter, LosesCommittedMetadataWithItsPower) {
     EXPECT_TRUE(told.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftCheckerOfOneVoter, LosesNothingWhenItCrashes) {
+TEST_F(KraftCheckerOfOneVoter, loses_nothing_when_it_crashes) {
     told.crash(1);
     told.start(1);
     load(1, 0);
@@ -421,7 +421,7 @@ protected:
 };
 
 /// It died after it had replaced the file, and before it said so.
-TEST_F(KraftRestartTest, AVoteCountsThatIsOnDiskThoughNobodySaidSo) {
+TEST_F(KraftRestartTest, a_vote_counts_that_is_on_disk_though_nobody_said_so) {
     start(2, {.epoch = 2, .vote = 3});
     EXPECT_EQ(told.violated(), "");
     grant(2, 3, 2, false, 2, 2, 2);
@@ -444,7 +444,7 @@ TEST_F(KraftRestartTest, an_epoch_has_one_leader_on_all_disks) {
 
 // --- Voters that lost their disks. [0, 2) is committed on nodes 1 and 2.
 
-TEST_F(KraftRestartTest, AVoterThatLostItsDiskDoesNotBreakTheMajority) {
+TEST_F(KraftRestartTest, a_voter_that_lost_its_disk_does_not_break_the_majority) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     append(3, 0, 2, 1, AppendedBy::kReplication);
@@ -455,7 +455,7 @@ TEST_F(KraftRestartTest, AVoterThatLostItsDiskDoesNotBreakTheMajority) {
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftRestartTest, ConsequencesOfAVoteByAWipedVoterAreNotPromised) {
+TEST_F(KraftRestartTest, consequences_of_a_vote_by_a_wiped_voter_are_not_promised) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     using enum KraftRole;
@@ -469,7 +469,7 @@ TEST_F(KraftRestartTest, ConsequencesOfAVoteByAWipedVoterAreNotPromised) {
     EXPECT_EQ(lost->leader, 3);
 }
 
-TEST_F(KraftRestartTest, ViolationsUnrelatedToAWipedVoterAreStillReported) {
+TEST_F(KraftRestartTest, violations_unrelated_to_a_wiped_voter_are_still_reported) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     store(3, 1, 2, std::nullopt);
@@ -477,7 +477,7 @@ TEST_F(KraftRestartTest, ViolationsUnrelatedToAWipedVoterAreStillReported) {
     EXPECT_FALSE(told.box().quorum().metadata_lost());
 }
 
-TEST_F(KraftRestartTest, AWipedVoterThatHasCaughtUpCountsAsANormalVoter) {
+TEST_F(KraftRestartTest, a_wiped_voter_that_has_caught_up_counts_as_a_normal_voter) {
     told.wipe(2);
     start(2, {.epoch = 0}, 0);
     using enum KraftRole;

@@ -98,7 +98,7 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(IndexCheckerTest, AcceptsEntriesThatAreAboutTheBatchesThatLieThere) {
+TEST_F(IndexCheckerTest, accepts_entries_that_are_about_the_batches_that_lie_there) {
     index(OffsetMark{19, 100});
     index(TimeMark{70, 19});
     append(30, 90);
@@ -107,7 +107,7 @@ TEST_F(IndexCheckerTest, AcceptsEntriesThatAreAboutTheBatchesThatLieThere) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, AcceptsPositionsBeginAnewInEachSegment) {
+TEST_F(IndexCheckerTest, accepts_positions_begin_anew_in_each_segment) {
     roll(30);
     append(30, 40);
     append(40, 30);
@@ -116,7 +116,7 @@ TEST_F(IndexCheckerTest, AcceptsPositionsBeginAnewInEachSegment) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, AcceptsIndexesAfterALoadSegmentBySegment) {
+TEST_F(IndexCheckerTest, accepts_indexes_after_a_load_segment_by_segment) {
     roll(30);
     append(30, 90);
     append(40, 95);
@@ -130,7 +130,7 @@ TEST_F(IndexCheckerTest, AcceptsIndexesAfterALoadSegmentBySegment) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, AcceptsALoadThatLostTheLastSegment) {
+TEST_F(IndexCheckerTest, accepts_a_load_that_lost_the_last_segment) {
     roll(30);
     append(30, 90);
     told.lose_power(1);
@@ -142,7 +142,7 @@ TEST_F(IndexCheckerTest, AcceptsALoadThatLostTheLastSegment) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ATruncationIntoAnEarlierSegmentKeepsItsEarlierIndexEntries) {
+TEST_F(IndexCheckerTest, a_truncation_into_an_earlier_segment_keeps_its_earlier_index_entries) {
     roll(30);
     append(30, 90);
     truncate(40, 20);
@@ -154,7 +154,7 @@ TEST_F(IndexCheckerTest, ATruncationIntoAnEarlierSegmentKeepsItsEarlierIndexEntr
     EXPECT_EQ(told.violated(), "index_matches_log") << "that entry was there already";
 }
 
-TEST_F(IndexCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
+TEST_F(IndexCheckerTest, accepts_a_truncation_that_a_power_loss_undoes) {
     truncate(30, 10);
     told.lose_power(1);
     told.load(1, {.log_end = 30});
@@ -163,7 +163,7 @@ TEST_F(IndexCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, AcceptsALogThatRestartsAtAnotherOffset) {
+TEST_F(IndexCheckerTest, accepts_a_log_that_restarts_at_another_offset) {
     told.tell(1, LogRestarted{.broker = 1, .topic_id = Told::kTopicId, .from = 30, .at = 100});
     append(100, 5);
     append(110, 6);
@@ -172,7 +172,8 @@ TEST_F(IndexCheckerTest, AcceptsALogThatRestartsAtAnotherOffset) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, AcceptsARestartThatAPowerLossUndoesWithASegmentThatRetentionTook) {
+TEST_F(IndexCheckerTest,
+       accepts_a_restart_that_a_power_loss_undoes_with_a_segment_that_retention_took) {
     roll(30);
     append(30, 90);
     told.tell(1, SegmentDeleted{.broker = 1,
@@ -191,7 +192,7 @@ TEST_F(IndexCheckerTest, AcceptsARestartThatAPowerLossUndoesWithASegmentThatRete
     EXPECT_EQ(told.violated().find("index_matches_log"), std::string::npos) << told.violated();
 }
 
-TEST_F(IndexCheckerTest, AcceptsWhatAFullScanFinds) {
+TEST_F(IndexCheckerTest, accepts_what_a_full_scan_finds) {
     look_up(50, 3);
     look_up(51, 12);
     look_up(70, 19);
@@ -199,14 +200,14 @@ TEST_F(IndexCheckerTest, AcceptsWhatAFullScanFinds) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, WhatWasAppendedMeanwhileMayBeFoundOrMissed) {
+TEST_F(IndexCheckerTest, what_was_appended_meanwhile_may_be_found_or_missed) {
     append(30, 90);
     look_up(80, std::nullopt, 30);
     look_up(80, 35, 30);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, ABatchAcrossTheLogStartMayBeFoundOrMissed) {
+TEST_F(IndexCheckerTest, a_batch_across_the_log_start_may_be_found_or_missed) {
     told.high_watermark(1, 0, 30);
     told.tell(1, LogStartMoved{.broker = 1,
                                .topic_id = Told::kTopicId,
@@ -219,7 +220,7 @@ TEST_F(IndexCheckerTest, ABatchAcrossTheLogStartMayBeFoundOrMissed) {
 }
 
 // Kafka, UnifiedLog.searchOffsetInLocalLog.
-TEST_F(IndexCheckerTest, ALookUpThatEndsWithTheFirstSegmentThatHasSuchARecord) {
+TEST_F(IndexCheckerTest, a_look_up_that_ends_with_the_first_segment_that_has_such_a_record) {
     roll(30);
     append(30, 90);
     told.high_watermark(1, 0, 40);
@@ -236,7 +237,7 @@ TEST_F(IndexCheckerTest, ALookUpThatEndsWithTheFirstSegmentThatHasSuchARecord) {
     EXPECT_EQ(told.violated(), "index_matches_log") << "the first segment has a record of time 70";
 }
 
-TEST_F(IndexCheckerTest, WhatIsOlderThanTheTraceIsNotChecked) {
+TEST_F(IndexCheckerTest, what_is_older_than_the_trace_is_not_checked) {
     told.load(2, {.log_end = 500});
     append(500, 50, 2);
     index(OffsetMark{509, 77'000}, 300, 2);
@@ -244,7 +245,7 @@ TEST_F(IndexCheckerTest, WhatIsOlderThanTheTraceIsNotChecked) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(IndexCheckerTest, DiskCorruptionExemptsFromTheCheck) {
+TEST_F(IndexCheckerTest, disk_corruption_exempts_from_the_check) {
     told.rot(1);
     index(OffsetMark{19, 99});
     look_up(50, 25);
@@ -253,7 +254,7 @@ TEST_F(IndexCheckerTest, DiskCorruptionExemptsFromTheCheck) {
 
 // --- What it rejects.
 
-TEST_F(IndexCheckerTest, RejectsAWrongPosition) {
+TEST_F(IndexCheckerTest, rejects_a_wrong_position) {
     index(OffsetMark{19, 200});
     EXPECT_EQ(told.violated(), "index_matches_log");
     const InvariantViolation* first = told.box().first_violation();
@@ -262,81 +263,81 @@ TEST_F(IndexCheckerTest, RejectsAWrongPosition) {
     EXPECT_EQ(first->observed, "a batch that ends with 19 at position 200");
 }
 
-TEST_F(IndexCheckerTest, RejectsAnOffsetWithWhichNoBatchEnds) {
+TEST_F(IndexCheckerTest, rejects_an_offset_with_which_no_batch_ends) {
     index(OffsetMark{18, 100});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsEntriesThatDoNotAscend) {
+TEST_F(IndexCheckerTest, rejects_entries_that_do_not_ascend) {
     index(OffsetMark{19, 100});
     index(OffsetMark{19, 100});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsAPositionThatGoesOnFromTheSegmentBefore) {
+TEST_F(IndexCheckerTest, rejects_a_position_that_goes_on_from_the_segment_before) {
     roll(30);
     append(30, 40);
     index(OffsetMark{39, 300}, 30);
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsAnEntryInASegmentThatIsOver) {
+TEST_F(IndexCheckerTest, rejects_an_entry_in_a_segment_that_is_over) {
     roll(30);
     append(30, 40);
     index(OffsetMark{29, 200}, 0);
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsATimestampThatIsNotTheLargest) {
+TEST_F(IndexCheckerTest, rejects_a_timestamp_that_is_not_the_largest) {
     index(TimeMark{60, 29});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsATimestampOfAnotherBatch) {
+TEST_F(IndexCheckerTest, rejects_a_timestamp_of_another_batch) {
     index(TimeMark{70, 29});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsAnEntryThatATruncationLeft) {
+TEST_F(IndexCheckerTest, rejects_an_entry_that_a_truncation_left) {
     truncate(30, 20);
     say_indexes(0, {{19, 100}, {29, 200}});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsATimeThatATruncationLeft) {
+TEST_F(IndexCheckerTest, rejects_a_time_that_a_truncation_left) {
     append(30, 90);
     truncate(40, 30);
     say_indexes(0, {}, {{70, 19}, {90, 39}});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsAWrongIndexAfterALoad) {
+TEST_F(IndexCheckerTest, rejects_a_wrong_index_after_a_load) {
     told.crash(1);
     told.load(1, {.log_end = 30});
     say_indexes(0, {{19, 100}, {29, 201}});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsAWrongTimeAfterALoad) {
+TEST_F(IndexCheckerTest, rejects_a_wrong_time_after_a_load) {
     told.crash(1);
     told.load(1, {.log_end = 30});
     say_indexes(0, {}, {{50, 9}, {60, 29}});
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsALookUpThatMissesTheFirst) {
+TEST_F(IndexCheckerTest, rejects_a_look_up_that_misses_the_first) {
     look_up(50, 12);
     EXPECT_EQ(told.violated(), "index_matches_log");
     look_up(60, std::nullopt);
     EXPECT_EQ(told.violated(), "index_matches_log index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatIsTooEarly) {
+TEST_F(IndexCheckerTest, rejects_a_look_up_that_finds_what_is_too_early) {
     look_up(65, 5);
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatWasGivenUp) {
+TEST_F(IndexCheckerTest, rejects_a_look_up_that_finds_what_was_given_up) {
     told.high_watermark(1, 0, 30);
     told.tell(1, LogStartMoved{.broker = 1,
                                .topic_id = Told::kTopicId,
@@ -347,7 +348,7 @@ TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatWasGivenUp) {
     EXPECT_EQ(told.violated(), "index_matches_log");
 }
 
-TEST_F(IndexCheckerTest, RejectsALookUpThatFindsWhatIsNotThere) {
+TEST_F(IndexCheckerTest, rejects_a_look_up_that_finds_what_is_not_there) {
     look_up(71, 30);
     EXPECT_EQ(told.violated(), "index_matches_log");
 }

@@ -339,7 +339,7 @@ TEST_F(LogCheckerTest, a_follower_does_not_begin_in_the_middle_of_an_epoch) {
     EXPECT_EQ(told.violated(), "logs_match");
 }
 
-TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
+TEST_F(LogCheckerTest, a_violation_says_what_was_expected_and_where) {
     told.replicate(2, {.base = 10, .end = 20, .epoch = 1, .crc = 5});
     const InvariantViolation* first = told.box().first_violation();
     ASSERT_NE(first, nullptr);
@@ -354,7 +354,7 @@ TEST_F(LogCheckerTest, AViolationSaysWhatWasExpectedAndWhere) {
         "checksum 5 (events 8, 10)");
 }
 
-TEST(WhiteBox, CallsAtTheFirstViolation) {
+TEST(WhiteBox, calls_at_the_first_violation) {
     sim::Trace trace;
     int calls = 0;
     WhiteBox box(trace, [&](const InvariantViolation&) { ++calls; });

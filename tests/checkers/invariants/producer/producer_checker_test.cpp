@@ -125,7 +125,7 @@ protected:
 
 // --- What it accepts.
 
-TEST_F(ProducerCheckerTest, AcceptsSequencesEpochsAndTransactionsAsTheBatchesSay) {
+TEST_F(ProducerCheckerTest, accepts_sequences_epochs_and_transactions_as_the_batches_say) {
     append_two();
     append({.base = 10, .end = 12, .sequence = 0, .epoch = 1, .transactional = true});
     say(12, {.epoch = 1, .last_sequence = 1, .txn_first_offset = 10});
@@ -138,13 +138,13 @@ TEST_F(ProducerCheckerTest, AcceptsSequencesEpochsAndTransactionsAsTheBatchesSay
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, AcceptsAfterTheHighestSequenceComesZero) {
+TEST_F(ProducerCheckerTest, accepts_after_the_highest_sequence_comes_zero) {
     append({.base = 0, .end = 3, .sequence = 2147483646});
     say(3, {.epoch = 0, .last_sequence = 0});
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, AcceptsATruncationToWhatIsLeft) {
+TEST_F(ProducerCheckerTest, accepts_a_truncation_to_what_is_left) {
     append_two();
     truncate(10, 5);
     say_all(5, {.epoch = 0, .last_sequence = 4});
@@ -155,7 +155,7 @@ TEST_F(ProducerCheckerTest, AcceptsATruncationToWhatIsLeft) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
+TEST_F(ProducerCheckerTest, accepts_a_truncation_that_a_power_loss_undoes) {
     append_two();
     truncate(10, 5);
     told.lose_power(1);
@@ -164,7 +164,7 @@ TEST_F(ProducerCheckerTest, AcceptsATruncationThatAPowerLossUndoes) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, AcceptsAPowerLossThatTakesTheLastBatch) {
+TEST_F(ProducerCheckerTest, accepts_a_power_loss_that_takes_the_last_batch) {
     append_two();
     told.lose_power(1);
     told.load(1, {.log_end = 5});
@@ -172,14 +172,14 @@ TEST_F(ProducerCheckerTest, AcceptsAPowerLossThatTakesTheLastBatch) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, ARestartForgetsAll) {
+TEST_F(ProducerCheckerTest, a_restart_forgets_all) {
     append_two();
     told.tell(1, LogRestarted{.broker = 1, .topic_id = Told::kTopicId, .from = 10, .at = 20});
     go_on(20);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, BelowTheLogStartALoadMayForgetOrNot) {
+TEST_F(ProducerCheckerTest, below_the_log_start_a_load_may_forget_or_not) {
     append_two();
     move_log_start(0, 10);
     told.crash(1);
@@ -191,7 +191,7 @@ TEST_F(ProducerCheckerTest, BelowTheLogStartALoadMayForgetOrNot) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, AnExpiredProducerMayBeBackAfterALoad) {
+TEST_F(ProducerCheckerTest, an_expired_producer_may_be_back_after_a_load) {
     append_two();
     expire();
     append({.base = 10, .end = 11, .sequence = 3, .epoch = 2});
@@ -206,14 +206,14 @@ TEST_F(ProducerCheckerTest, AnExpiredProducerMayBeBackAfterALoad) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, ACutBelowWhatCompactionKeptMayForget) {
+TEST_F(ProducerCheckerTest, a_cut_below_what_compaction_kept_may_forget) {
     append_two_and_compact();
     truncate(10, 5);
     go_on(5);
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, ALogThatIsOlderThanTheTraceSaysWhatItRemembers) {
+TEST_F(ProducerCheckerTest, a_log_that_is_older_than_the_trace_says_what_it_remembers) {
     told.tell(2, LogLoaded{.broker = 2,
                            .topic_id = Told::kTopicId,
                            .path = "orders-0",
@@ -236,7 +236,7 @@ TEST_F(ProducerCheckerTest, ALogThatIsOlderThanTheTraceSaysWhatItRemembers) {
     EXPECT_EQ(told.violated(), "");
 }
 
-TEST_F(ProducerCheckerTest, DiskCorruptionExemptsFromTheCheck) {
+TEST_F(ProducerCheckerTest, disk_corruption_exempts_from_the_check) {
     append_two();
     told.rot(1);
     told.crash(1);
@@ -247,7 +247,7 @@ TEST_F(ProducerCheckerTest, DiskCorruptionExemptsFromTheCheck) {
 
 // --- What it rejects.
 
-TEST_F(ProducerCheckerTest, RejectsAWrongSequence) {
+TEST_F(ProducerCheckerTest, rejects_a_wrong_sequence) {
     append({.base = 0, .end = 5, .sequence = 0});
     say(5, {.epoch = 0, .last_sequence = 5});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
@@ -259,21 +259,21 @@ TEST_F(ProducerCheckerTest, RejectsAWrongSequence) {
     EXPECT_EQ(first->witnesses.size(), 2u);
 }
 
-TEST_F(ProducerCheckerTest, RejectsAnEpochThatDidNotChange) {
+TEST_F(ProducerCheckerTest, rejects_an_epoch_that_did_not_change) {
     append_two();
     append({.base = 10, .end = 11, .sequence = 0, .epoch = 1});
     say(11, {.epoch = 0, .last_sequence = 0});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsASequenceThatANewEpochKept) {
+TEST_F(ProducerCheckerTest, rejects_a_sequence_that_a_new_epoch_kept) {
     append_two();
     mark(10, 4, 1);
     say(11, {.epoch = 1, .last_sequence = 9, .coordinator_epoch = 4});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsATransactionThatIsNotOpenedOrNotClosed) {
+TEST_F(ProducerCheckerTest, rejects_a_transaction_that_is_not_opened_or_not_closed) {
     append({.base = 0, .end = 2, .sequence = 0, .transactional = true});
     say(2, {.epoch = 0, .last_sequence = 1});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
@@ -286,27 +286,27 @@ TEST_F(ProducerCheckerTest, RejectsATransactionThatIsNotOpenedOrNotClosed) {
     EXPECT_EQ(told.violated(), "producer_state_matches_log producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsACoordinatorEpochThatIsNotTheMarkers) {
+TEST_F(ProducerCheckerTest, rejects_a_coordinator_epoch_that_is_not_the_markers) {
     mark(0, 4);
     say(1, {.epoch = 0, .coordinator_epoch = 3});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAStateThatATruncationDidNotReset) {
+TEST_F(ProducerCheckerTest, rejects_a_state_that_a_truncation_did_not_reset) {
     append_two();
     truncate(10, 5);
     say_all(5, {.epoch = 0, .last_sequence = 9});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAProducerThatATruncationForgot) {
+TEST_F(ProducerCheckerTest, rejects_a_producer_that_a_truncation_forgot) {
     append_two();
     truncate(10, 5);
     go_on(5);
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadForgot) {
+TEST_F(ProducerCheckerTest, rejects_a_producer_that_a_load_forgot) {
     append_two();
     move_log_start(0, 5);
     told.crash(1);
@@ -315,7 +315,7 @@ TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadForgot) {
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAProducerThatCompactionForgot) {
+TEST_F(ProducerCheckerTest, rejects_a_producer_that_compaction_forgot) {
     append_two_and_compact();
     go_on(10);
     truncate(11, 10);
@@ -323,7 +323,7 @@ TEST_F(ProducerCheckerTest, RejectsAProducerThatCompactionForgot) {
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadMadeUp) {
+TEST_F(ProducerCheckerTest, rejects_a_producer_that_a_load_made_up) {
     told.append(1, {.base = 0, .end = 5, .epoch = 0});
     told.crash(1);
     told.load(1, {.log_end = 5});
@@ -331,14 +331,14 @@ TEST_F(ProducerCheckerTest, RejectsAProducerThatALoadMadeUp) {
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAStateThatARestartKept) {
+TEST_F(ProducerCheckerTest, rejects_a_state_that_a_restart_kept) {
     append_two();
     told.tell(1, LogRestarted{.broker = 1, .topic_id = Told::kTopicId, .from = 10, .at = 20});
     say_all(20, {.epoch = 0, .last_sequence = 9});
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, WhatADurableTruncationCutDoesNotComeBack) {
+TEST_F(ProducerCheckerTest, what_a_durable_truncation_cut_does_not_come_back) {
     append_two();
     truncate(10, 5);
     say_all(5, {.epoch = 0, .last_sequence = 4});
@@ -349,14 +349,14 @@ TEST_F(ProducerCheckerTest, WhatADurableTruncationCutDoesNotComeBack) {
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsTheExpiryOfAProducerWithAnOpenTransaction) {
+TEST_F(ProducerCheckerTest, rejects_the_expiry_of_a_producer_with_an_open_transaction) {
     append({.base = 0, .end = 2, .sequence = 0, .transactional = true});
     say(2, {.epoch = 0, .last_sequence = 1, .txn_first_offset = 0});
     expire();
     EXPECT_EQ(told.violated(), "producer_state_matches_log");
 }
 
-TEST_F(ProducerCheckerTest, RejectsAStateOfAProducerThatExpiredAndBeganAnew) {
+TEST_F(ProducerCheckerTest, rejects_a_state_of_a_producer_that_expired_and_began_anew) {
     append({.base = 0, .end = 1, .transactional = true, .control = true});
     mark(1, 4);
     say(2, {.epoch = 0, .coordinator_epoch = 4});

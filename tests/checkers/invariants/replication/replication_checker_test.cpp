@@ -451,7 +451,7 @@ TEST_F(ReplicationCheckerTest, a_follower_fetches_from_one_at_a_time) {
     EXPECT_EQ(told.violated(), "follows_committed_metadata");
 }
 
-TEST_F(ReplicationCheckerTest, ATopicOfTheSameNameRecreatedIsAnother) {
+TEST_F(ReplicationCheckerTest, a_topic_of_the_same_name_recreated_is_another) {
     told.append(4, {.base = 0, .end = 5, .epoch = 1, .crc = 1}, AppendedBy::kClient, "orders-0",
                 "another-id");
     told.append(4, {.base = 5, .end = 6, .epoch = 1}, AppendedBy::kClient, "orders-0",

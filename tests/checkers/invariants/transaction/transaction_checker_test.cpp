@@ -474,7 +474,7 @@ protected:
     }
 };
 
-TEST_F(CoordinatorMovesTwice, Kafka_forgets_an_uncommitted_partition_that_it_has_confirmed) {
+TEST_F(CoordinatorMovesTwice, kafka_forgets_an_uncommitted_partition_that_it_has_confirmed) {
     write({"Empty", "Ongoing", 0});
     EXPECT_TRUE(is_known_bug(""));
 }

@@ -11,7 +11,7 @@ struct StoredAt {
     bool operator==(const StoredAt&) const = default;
 };
 
-TEST(CoordinatorRecords, ARecordThatOneCoordinatorLacksReturnsWithTheNext) {
+TEST(CoordinatorRecords, a_record_that_one_coordinator_lacks_returns_with_the_next) {
     CoordinatorRecords<StoredAt> records{.present = {{0, 1}, {1, 1}}};
     EpochRuns log;
     log.append(0, 1, 1);
@@ -25,7 +25,7 @@ TEST(CoordinatorRecords, ARecordThatOneCoordinatorLacksReturnsWithTheNext) {
     EXPECT_EQ(records.absent, (std::vector<StoredAt>{{1, 2}}));
 }
 
-TEST(CoordinatorRecords, ALostRecordIsNotTakenForAnotherOfTheSameOffsetAndEpoch) {
+TEST(CoordinatorRecords, a_lost_record_is_not_taken_for_another_of_the_same_offset_and_epoch) {
     CoordinatorRecords<StoredAt> records{.present = {{0, 1}}};
     EpochRuns log;
     records.on_loaded(log, 0);
@@ -35,7 +35,7 @@ TEST(CoordinatorRecords, ALostRecordIsNotTakenForAnotherOfTheSameOffsetAndEpoch)
     EXPECT_TRUE(records.present.empty());
 }
 
-TEST(CoordinatorRecords, NoRecordReturnsIfTheLogIsUnknown) {
+TEST(CoordinatorRecords, no_record_returns_if_the_log_is_unknown) {
     CoordinatorRecords<StoredAt> records{.present = {{0, 1}, {1, 1}}};
     records.on_loaded({}, 1);
     records.on_loaded({}, 2);

@@ -8,7 +8,7 @@
 namespace assize::checkers {
 namespace {
 
-TEST(EpochRuns, AnEpochIsOneRunHoweverManyBatchesItHas) {
+TEST(EpochRuns, an_epoch_is_one_run_however_many_batches_it_has) {
     EpochRuns runs;
     runs.append(0, 5, 1);
     runs.append(5, 9, 1);
@@ -19,7 +19,7 @@ TEST(EpochRuns, AnEpochIsOneRunHoweverManyBatchesItHas) {
     EXPECT_EQ(runs.epoch_at(10), std::nullopt);
 }
 
-TEST(EpochRuns, WhatIsMissingInAnotherIsFoundAtItsFirstOffset) {
+TEST(EpochRuns, what_is_missing_in_another_is_found_at_its_first_offset) {
     EpochRuns leader;
     leader.append(0, 10, 1);
     leader.append(10, 20, 2);
@@ -31,7 +31,7 @@ TEST(EpochRuns, WhatIsMissingInAnotherIsFoundAtItsFirstOffset) {
     EXPECT_EQ(leader.first_missing_in(EpochRuns(), 3, 20), 3);
 }
 
-RC_GTEST_PROP(EpochRuns, AreAMapFromOffsetsToEpochs, ()) {
+RC_GTEST_PROP(EpochRuns, are_a_map_from_offsets_to_epochs, ()) {
     std::map<std::int64_t, std::int32_t> map;
     EpochRuns runs;
     std::int32_t epoch = 0;

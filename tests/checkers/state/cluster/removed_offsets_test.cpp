@@ -8,7 +8,7 @@
 namespace assize::checkers {
 namespace {
 
-RC_GTEST_PROP(RemovedOffsets, ContainsWhatWasAddedAndNotCutOff, ()) {
+RC_GTEST_PROP(RemovedOffsets, contains_what_was_added_and_not_cut_off, ()) {
     constexpr std::int64_t kLimit = 40;
     const auto any_offset = rc::gen::resize(100, rc::gen::inRange<std::int64_t>(0, kLimit));
     RemovedOffsets removed;
@@ -29,7 +29,7 @@ RC_GTEST_PROP(RemovedOffsets, ContainsWhatWasAddedAndNotCutOff, ()) {
     }
 }
 
-TEST(RemovedOffsets, LogsMayDifferAtRemovedOffsetsAndNowhereElse) {
+TEST(RemovedOffsets, logs_may_differ_at_removed_offsets_and_nowhere_else) {
     EpochRuns leader, follower;
     leader.append(0, 10, 2);
     follower.append(0, 6, 1);

@@ -18,6 +18,8 @@ assize_test(
   vote_rules_test.cpp
   DEPENDS
   assize::checkers
-  assize::model)
+  assize::model
+  SLOW "RaftEventSimulationTest.random_*"
+       "RaftEventSimulationTest.progress_*")
 target_compile_definitions(model_controller_kraft_test
                            PRIVATE "TRANSCRIPTS=\"${CMAKE_CURRENT_SOURCE_DIR}/transcripts\"")

@@ -129,7 +129,7 @@ protected:
     std::optional<ClusterWorld> world_;
 };
 
-TEST_F(ZkController, NewTopicGoesToItsReplicasAndThenToAllBrokers) {
+TEST_F(ZkController, new_topic_goes_to_its_replicas_and_then_to_all_brokers) {
     start();
     sent_.to.clear();
     tool(Request::create(znodes::topic_path("t"), topic_of(R"("0":[2,3])")));
@@ -137,7 +137,7 @@ TEST_F(ZkController, NewTopicGoesToItsReplicasAndThenToAllBrokers) {
     EXPECT_EQ(sent_to(2), "L(2@0 2,3) U1");
 }
 
-TEST_F(ZkController, FailoverSendsTheOldStateAndRaisesTheEpochOfTheDeadLeaderTwice) {
+TEST_F(ZkController, failover_sends_the_old_state_and_raises_the_epoch_of_the_dead_leader_twice) {
     start();
     create(R"("0":[1,2,3])");
     fail("broker-1");
@@ -145,14 +145,14 @@ TEST_F(ZkController, FailoverSendsTheOldStateAndRaisesTheEpochOfTheDeadLeaderTwi
     EXPECT_EQ(tool(Request::get_data(znodes::kControllerEpochPath)).data, "2");
 }
 
-TEST_F(ZkController, FailedBrokerLosesItsLeadershipsFirstAndThenLeavesTheOtherIsrs) {
+TEST_F(ZkController, failed_broker_loses_its_leaderships_first_and_then_leaves_the_other_isrs) {
     start();
     create(R"("0":[2,3],"1":[3,2])");
     fail("broker-2");
     EXPECT_EQ(sent_to(3), "L(3@1 3) U1 L(3@1 3)(3@1 3) U2");
 }
 
-TEST_F(ZkController, ReturningBrokerGetsAllMetadataAndJoinsTheIsrWithoutLeaderAndIsr) {
+TEST_F(ZkController, returning_broker_gets_all_metadata_and_joins_the_isr_without_leader_and_isr) {
     start();
     create(R"("0":[2,3])");
     fail("broker-2");
@@ -164,7 +164,7 @@ TEST_F(ZkController, ReturningBrokerGetsAllMetadataAndJoinsTheIsrWithoutLeaderAn
     EXPECT_EQ(state(), "3@1 3,2");
 }
 
-TEST_F(ZkController, ControlledShutdownMovesLeadershipsAndThenStopsTheFollowers) {
+TEST_F(ZkController, controlled_shutdown_moves_leaderships_and_then_stops_the_followers) {
     start();
     create(R"("0":[2,3],"1":[3,2])");
     cluster().shut_down("broker-2");
@@ -173,7 +173,7 @@ TEST_F(ZkController, ControlledShutdownMovesLeadershipsAndThenStopsTheFollowers)
     EXPECT_FALSE(cluster().process("broker-2").alive());
 }
 
-TEST_F(ZkController, MoveEndsWithoutLeaderAndIsrForTheRemovedLeader) {
+TEST_F(ZkController, move_ends_without_leader_and_isr_for_the_removed_leader) {
     start();
     create(R"("0":[1,2])");
     tool(Request::create(
@@ -185,7 +185,7 @@ TEST_F(ZkController, MoveEndsWithoutLeaderAndIsrForTheRemovedLeader) {
     EXPECT_EQ(tool(Request::exists(znodes::kReassignPartitionsPath)).error, znodes::Error::kNoNode);
 }
 
-TEST_F(ZkController, DeletionHidesTheTopicAndThenDeletesItsReplicas) {
+TEST_F(ZkController, deletion_hides_the_topic_and_then_deletes_its_replicas) {
     start();
     create(R"("0":[2,3])");
     tool(Request::create(znodes::delete_topic_path("t"), {}));
@@ -194,7 +194,7 @@ TEST_F(ZkController, DeletionHidesTheTopicAndThenDeletesItsReplicas) {
     EXPECT_TRUE(tool(Request::get_children(znodes::kDeleteTopicsPath)).children.empty());
 }
 
-TEST_F(ZkController, NextControllerEndsADeletionWhenTheLastReplicaReturns) {
+TEST_F(ZkController, next_controller_ends_a_deletion_when_the_last_replica_returns) {
     start();
     create(R"("0":[2,3])");
     fail("broker-3");
@@ -206,7 +206,7 @@ TEST_F(ZkController, NextControllerEndsADeletionWhenTheLastReplicaReturns) {
     EXPECT_EQ(tool(Request::exists(znodes::topic_path("t"))).error, znodes::Error::kNoNode);
 }
 
-TEST_F(ZkController, ReplicaOutsideOfTheIsrLeadsOnceTheTopicAllowsIt) {
+TEST_F(ZkController, replica_outside_of_the_isr_leads_once_the_topic_allows_it) {
     start();
     create(R"("0":[2,3])");
     fail("broker-3");
@@ -221,7 +221,7 @@ TEST_F(ZkController, ReplicaOutsideOfTheIsrLeadsOnceTheTopicAllowsIt) {
     EXPECT_EQ(state(), "3@3 3");
 }
 
-TEST_F(ZkController, PreferredLeaderReturnsAtTheNextCheckOfTheBalance) {
+TEST_F(ZkController, preferred_leader_returns_at_the_next_check_of_the_balance) {
     start({{"auto.leader.rebalance.enable", "true"},
            {"leader.imbalance.check.interval.seconds", "10"}});
     create(R"("0":[2,3])");
@@ -231,7 +231,7 @@ TEST_F(ZkController, PreferredLeaderReturnsAtTheNextCheckOfTheBalance) {
     EXPECT_EQ(state(), "2@2 3,2");
 }
 
-TEST_F(ZkController, NextControllerDrawsANewIdForATopicWhoseIdAToolDropped) {
+TEST_F(ZkController, next_controller_draws_a_new_id_for_a_topic_whose_id_a_tool_dropped) {
     // This bug of Kafka violates `valid_id_and_topic_znodes`.
     checks_ = ClusterWorld::Checks::kNone;
     start();
@@ -249,7 +249,7 @@ TEST_F(ZkController, NextControllerDrawsANewIdForATopicWhoseIdAToolDropped) {
     EXPECT_TRUE(before && id() && id() != before);
 }
 
-TEST_F(ZkController, DamagedTopicIsIgnoredUntilItIsRepaired) {
+TEST_F(ZkController, damaged_topic_is_ignored_until_it_is_repaired) {
     start();
     tool(Request::create(znodes::topic_path("t"), "{"));
     tool(Request::create(znodes::kReassignPartitionsPath, "?"));
@@ -260,7 +260,7 @@ TEST_F(ZkController, DamagedTopicIsIgnoredUntilItIsRepaired) {
     EXPECT_EQ(state(), "3@0 3");
 }
 
-TEST_F(ZkController, WriteIsRefusedAndNothingIsSentAfterTheControllerEpochChanged) {
+TEST_F(ZkController, write_is_refused_and_nothing_is_sent_after_the_controller_epoch_changed) {
     start();
     tool(Request::set_data(znodes::kControllerEpochPath, "1"));
     sent_.to.clear();
@@ -271,7 +271,7 @@ TEST_F(ZkController, WriteIsRefusedAndNothingIsSentAfterTheControllerEpochChange
     EXPECT_EQ(world_->facts().of("controller_write_fenced"), 1u);
 }
 
-TEST_F(ZkController, ControllerWhoseSessionExpiredResignsAndRegistersAgain) {
+TEST_F(ZkController, controller_whose_session_expired_resigns_and_registers_again) {
     start();
     const std::int64_t before = tool(Request::exists(znodes::broker_path(BrokerId(1)))).stat.czxid;
     cluster().pause("broker-1");
@@ -283,14 +283,14 @@ TEST_F(ZkController, ControllerWhoseSessionExpiredResignsAndRegistersAgain) {
     EXPECT_GT(tool(Request::exists(znodes::broker_path(BrokerId(1)))).stat.czxid, before);
 }
 
-TEST_F(ZkController, WriteWhoseReplyWasLostIsNotRepeatedWithAnotherEpoch) {
+TEST_F(ZkController, write_whose_reply_was_lost_is_not_repeated_with_another_epoch) {
     start();
     create(R"("0":[2,3])");
     lose_the_reply_to_an_election();
     EXPECT_EQ(state(), "3@1 3");
 }
 
-TEST_F(ZkController, WriteWhoseReplyWasLostIsRepeatedWithThePlantedBug) {
+TEST_F(ZkController, write_whose_reply_was_lost_is_repeated_with_the_planted_bug) {
     bug_ = PlantedBug::kStaleZkVersion;
     start();
     create(R"("0":[2,3])");
@@ -298,7 +298,8 @@ TEST_F(ZkController, WriteWhoseReplyWasLostIsRepeatedWithThePlantedBug) {
     EXPECT_EQ(state(), "3@2 3");
 }
 
-TEST_F(ZkController, AlterPartitionNeedsCurrentEpochsAndLiveReplicasUnlessItChangesNothing) {
+TEST_F(ZkController,
+       alter_partition_needs_current_epochs_and_live_replicas_unless_it_changes_nothing) {
     start();
     create(R"("0":[2,3])");
     fail("broker-3");
@@ -311,7 +312,7 @@ TEST_F(ZkController, AlterPartitionNeedsCurrentEpochsAndLiveReplicasUnlessItChan
     EXPECT_EQ(state(), "2@1 2");
 }
 
-TEST_F(ZkController, FailoverTakesLongerWithMorePartitions) {
+TEST_F(ZkController, failover_takes_longer_with_more_partitions) {
     start();
     std::vector<std::string> partitions;
     for (int index = 0; index < 100; ++index)

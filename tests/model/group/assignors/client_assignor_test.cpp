@@ -64,7 +64,7 @@ void expect_balanced(const Subscriptions& subscriptions, const ClientAssignment&
     }
 }
 
-RC_GTEST_PROP(ClientAssignor, AssignsEachSubscribedPartitionOnceToASubscriber, ()) {
+RC_GTEST_PROP(ClientAssignor, assigns_each_subscribed_partition_once_to_a_subscriber, ()) {
     const auto partitions = any_partitions();
     const auto subscriptions = any_subscriptions(partitions);
     for (const auto* name : {"range", "roundrobin", "sticky", "cooperative-sticky"}) {
@@ -74,7 +74,7 @@ RC_GTEST_PROP(ClientAssignor, AssignsEachSubscribedPartitionOnceToASubscriber, (
     }
 }
 
-RC_GTEST_PROP(StickyAssignor, IsBalancedAndChangesNothingWithoutAReason, ()) {
+RC_GTEST_PROP(StickyAssignor, is_balanced_and_changes_nothing_without_a_reason, ()) {
     const auto partitions = any_partitions();
     const auto members = any_subscriptions(partitions);
     const auto first = assign_sticky(partitions, members);
@@ -82,7 +82,7 @@ RC_GTEST_PROP(StickyAssignor, IsBalancedAndChangesNothingWithoutAReason, ()) {
     RC_ASSERT(assign_sticky(partitions, with_owned(members, first, 1)) == first);
 }
 
-RC_GTEST_PROP(StickyAssignor, TakesNothingFromTheOthersWhenAMemberLeaves, ()) {
+RC_GTEST_PROP(StickyAssignor, takes_nothing_from_the_others_when_a_member_leaves, ()) {
     const auto partitions = any_partitions();
     auto members = any_subscriptions(partitions);
     RC_PRE(members.size() > 1);
@@ -96,7 +96,7 @@ RC_GTEST_PROP(StickyAssignor, TakesNothingFromTheOthersWhenAMemberLeaves, ()) {
     }
 }
 
-RC_GTEST_PROP(CooperativeStickyAssignor, MovesAPartitionOnlyAfterItWasGivenUp, ()) {
+RC_GTEST_PROP(CooperativeStickyAssignor, moves_a_partition_only_after_it_was_given_up, ()) {
     const auto partitions = any_partitions();
     auto members = any_subscriptions(partitions);
     ClientAssignment owned = assign_cooperative_sticky(partitions, members);
@@ -128,19 +128,19 @@ Subscription owner_of(std::vector<std::int32_t> partitions, std::int32_t generat
     return member;
 }
 
-TEST(StickyAssignor, BelievesTheClaimOfTheLatestGeneration) {
+TEST(StickyAssignor, believes_the_claim_of_the_latest_generation) {
     const Subscriptions members{{"a", owner_of({0, 1}, 3)}, {"b", owner_of({0}, 4)}};
     const ClientAssignment expected{{"a", {{"orders", 1}}}, {"b", {{"orders", 0}}}};
     EXPECT_EQ(assign_sticky(kOrders, members), expected);
 }
 
-TEST(CooperativeStickyAssignor, AssignsToNobodyWhatTwoMembersClaimInOneGeneration) {
+TEST(CooperativeStickyAssignor, assigns_to_nobody_what_two_members_claim_in_one_generation) {
     const Subscriptions members{{"a", owner_of({0}, 4)}, {"b", owner_of({0, 1}, 4)}};
     const ClientAssignment expected{{"a", {}}, {"b", {{"orders", 1}}}};
     EXPECT_EQ(assign_cooperative_sticky(kOrders, members), expected);
 }
 
-TEST(RangeAssignor, ServesStaticMembersFirstByTheirInstanceId) {
+TEST(RangeAssignor, serves_static_members_first_by_their_instance_id) {
     Subscriptions members{{"a", owner_of({}, 0)}, {"b", owner_of({}, 0)}, {"c", owner_of({}, 0)}};
     members["b"].instance_id = "i2";
     members["c"].instance_id = "i1";
@@ -148,7 +148,7 @@ TEST(RangeAssignor, ServesStaticMembersFirstByTheirInstanceId) {
     EXPECT_EQ(assign_ranges(kOrders, members), expected);
 }
 
-TEST(ClientAssignor, IsNullForAnUnknownName) {
+TEST(ClientAssignor, is_null_for_an_unknown_name) {
     EXPECT_EQ(find_client_assignor("uniform"), nullptr);
 }
 

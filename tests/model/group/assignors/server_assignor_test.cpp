@@ -57,7 +57,7 @@ void assign_to(GroupSpec& group, const TargetAssignment& target) {
     for (auto& [id, member] : group.members) member.assigned = target.at(id);
 }
 
-RC_GTEST_PROP(ServerAssignor, AssignsEachPartitionOnceToASubscriber, ()) {
+RC_GTEST_PROP(ServerAssignor, assigns_each_partition_once_to_a_subscriber, ()) {
     auto group = any_group();
     for (const ServerAssignor& assignor : kServerAssignors) {
         expect_complete(group, assignor.assign(group));
@@ -76,14 +76,14 @@ RC_GTEST_PROP(ServerAssignor, AssignsEachPartitionOnceToASubscriber, ()) {
     }
 }
 
-RC_GTEST_PROP(UniformAssignor, ChangesNothingWithoutAReason, ()) {
+RC_GTEST_PROP(UniformAssignor, changes_nothing_without_a_reason, ()) {
     auto group = any_group();
     const auto target = assign_uniformly(group);
     assign_to(group, target);
     RC_ASSERT(assign_uniformly(group) == target);
 }
 
-RC_GTEST_PROP(UniformAssignor, GivesMembersThatSubscribeAlikeAsMany, ()) {
+RC_GTEST_PROP(UniformAssignor, gives_members_that_subscribe_alike_as_many, ()) {
     auto group = any_group();
     const auto topics = group.members.begin()->second.topics;
     for (auto& [id, member] : group.members) member.topics = topics;
@@ -95,7 +95,7 @@ RC_GTEST_PROP(UniformAssignor, GivesMembersThatSubscribeAlikeAsMany, ()) {
     RC_ASSERT(*sizes.rbegin() - *sizes.begin() <= 1U);
 }
 
-TEST(RangeAssignor, GivesEachMemberTheSamePartOfEveryTopic) {
+TEST(RangeAssignor, gives_each_member_the_same_part_of_every_topic) {
     const Uuid left(0, 1);
     const Uuid right(0, 2);
     const AssignedMember member{.instance_id = {}, .topics = {left, right}, .assigned = {}};

@@ -35,7 +35,7 @@ ErrorCode error_with(Change change) {
 }
 
 // As Kafka 4.4 answers.
-TEST(ConsumerGroupHeartbeat, IsRefusedIfAnyFieldIsInvalid) {
+TEST(ConsumerGroupHeartbeat, is_refused_if_any_field_is_invalid) {
     EXPECT_EQ(error_of(good_join()), ErrorCode::kNone);
     const auto invalid = ErrorCode::kInvalidRequest;
     EXPECT_EQ(error_with([](Request& join) { join.group_id = ""; }), invalid);
@@ -51,13 +51,13 @@ TEST(ConsumerGroupHeartbeat, IsRefusedIfAnyFieldIsInvalid) {
     EXPECT_EQ(error_with([](Request& join) { join.member_epoch = -3; }), invalid);
 }
 
-TEST(ConsumerGroupHeartbeat, IsRefusedWithAnUnknownAssignor) {
+TEST(ConsumerGroupHeartbeat, is_refused_with_an_unknown_assignor) {
     const auto unsupported = ErrorCode::kUnsupportedAssignor;
     EXPECT_EQ(error_with([](Request& join) { join.server_assignor = "missing"; }), unsupported);
     EXPECT_EQ(error_with([](Request& join) { join.server_assignor = ""; }), unsupported);
 }
 
-TEST(ConsumerGroupHeartbeat, JoinsInTheFirstEpochWithoutTopics) {
+TEST(ConsumerGroupHeartbeat, joins_in_the_first_epoch_without_topics) {
     GroupWorld world;
     Request request = good_join();
     request.subscribed_topic_names->clear();
@@ -66,7 +66,7 @@ TEST(ConsumerGroupHeartbeat, JoinsInTheFirstEpochWithoutTopics) {
     EXPECT_EQ(world.heartbeat(request).member_epoch, 2);
 }
 
-TEST(ConsumerGroupDescribe, LeavesOutWhatAMemberDidNotSay) {
+TEST(ConsumerGroupDescribe, leaves_out_what_a_member_did_not_say) {
     GroupWorld world;
     world.heartbeat(good_join());
     const auto group = world.groups().describe("readers");
@@ -78,7 +78,7 @@ TEST(ConsumerGroupDescribe, LeavesOutWhatAMemberDidNotSay) {
     EXPECT_EQ(group.members[0].member_type, 1);
 }
 
-TEST(ConsumerGroups, ForgetAGroupThatIsErased) {
+TEST(ConsumerGroups, forget_a_group_that_is_erased) {
     GroupWorld world;
     world.create_topic("orders", 3);
     world.heartbeat(good_join());

@@ -74,7 +74,7 @@ wire::GroupMetadataValue group_of_alice() {
 }
 
 // The answers of Kafka 4.4 in these cases.
-TEST(Migration, AClassicGroupIsUpgradedWhenAMemberOfTheNewProtocolJoins) {
+TEST(Migration, a_classic_group_is_upgraded_when_a_member_of_the_new_protocol_joins) {
     GroupWorld world = world_with_orders();
     world.classic() = group_of_alice();
     const auto joined = world.heartbeat(modern_join("bob"));
@@ -98,7 +98,7 @@ TEST(Migration, AClassicGroupIsUpgradedWhenAMemberOfTheNewProtocolJoins) {
     EXPECT_EQ(partitions_in(world.heartbeat(modern("bob", 2))), 2U);
 }
 
-TEST(Migration, AGroupIsDowngradedWhenItsLastMemberOfTheNewProtocolLeaves) {
+TEST(Migration, a_group_is_downgraded_when_its_last_member_of_the_new_protocol_leaves) {
     GroupWorld world = world_with_orders();
     world.heartbeat(modern_join("bob"));
     const auto refused = world.join(classic_join("", subscription()));
@@ -116,7 +116,7 @@ TEST(Migration, AGroupIsDowngradedWhenItsLastMemberOfTheNewProtocolLeaves) {
     EXPECT_EQ(world.classic()->members[0].assignment, assignment({{"orders", 1}}));
 }
 
-TEST(Migration, AGroupRefusesClassicMembersThatAreNoConsumers) {
+TEST(Migration, a_group_refuses_classic_members_that_are_no_consumers) {
     GroupWorld world = world_with_orders();
     world.heartbeat(modern_join("alice"));
     const auto inconsistent = ErrorCode::kInconsistentGroupProtocol;
@@ -131,7 +131,7 @@ TEST(Migration, AGroupRefusesClassicMembersThatAreNoConsumers) {
     EXPECT_EQ(world.sync(classic_sync("alice", 2)).error_code, ErrorCode::kUnknownMemberId);
 }
 
-TEST(Migration, AGroupOfOtherClientsIsNotUpgraded) {
+TEST(Migration, a_group_of_other_clients_is_not_upgraded) {
     GroupWorld world = world_with_orders();
     world.classic() = group_of_alice();
     world.classic()->protocol_type = "connect";

@@ -167,7 +167,7 @@ private:
     int last_ = 0;
 };
 
-RC_GTEST_PROP(ConsumerGroups, GiveEachPartitionToOneMemberWhateverHappens, ()) {
+RC_GTEST_PROP(ConsumerGroups, give_each_partition_to_one_member_whatever_happens, ()) {
     RandomGroup group;
     for (std::int64_t steps = draw(60); steps > 0; --steps) group.step();
     group.settle();

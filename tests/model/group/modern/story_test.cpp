@@ -186,7 +186,7 @@ private:
 
 class ModernGroupTranscripts : public testing::TestWithParam<std::string> {};
 
-TEST_P(ModernGroupTranscripts, MatchesTheRecordedTranscript) {
+TEST_P(ModernGroupTranscripts, matches_the_recorded_transcript) {
     expect_transcript(
         std::string(TRANSCRIPTS) + "/" + GetParam() + ".txt",
         [story = std::make_shared<GroupStory>()](const Words& words) { return (*story)(words); });

@@ -47,7 +47,7 @@ protected:
     Ensemble ensemble;
 };
 
-TEST(ZabElection, TheGreatestIdLeadsAmongEqualHistories) {
+TEST(ZabElection, the_greatest_id_leads_among_equal_histories) {
     for (const int size : {1, 3, 5}) {
         Ensemble ensemble(size);
         ensemble.run_for(1_s);
@@ -59,7 +59,7 @@ TEST(ZabElection, TheGreatestIdLeadsAmongEqualHistories) {
     }
 }
 
-TEST_F(Zab, TheMostRecentHistoryWinsAgainstAGreaterId) {
+TEST_F(Zab, the_most_recent_history_wins_against_a_greater_id) {
     ensemble.process(2).crash();
     ensemble.write(1, {"a"});
     ensemble.process(3).crash();
@@ -68,7 +68,7 @@ TEST_F(Zab, TheMostRecentHistoryWinsAgainstAGreaterId) {
     EXPECT_EQ(words(2), Words{"a"});
 }
 
-TEST_F(Zab, AFormerLeaderJoinsItsSuccessor) {
+TEST_F(Zab, a_former_leader_joins_its_successor) {
     ensemble.process(3).crash();
     ensemble.run_for(1_s);
     restart(3);
@@ -77,7 +77,7 @@ TEST_F(Zab, AFormerLeaderJoinsItsSuccessor) {
     EXPECT_EQ(ensemble.server(2)->peer.next_zxid(), Zxid(0x200000001));
 }
 
-TEST_F(Zab, FollowersOfAPausedLeaderServeUntilSyncLimit) {
+TEST_F(Zab, followers_of_a_paused_leader_serve_until_sync_limit) {
     ensemble.process(3).pause();
     ensemble.run_for(8_s);
     EXPECT_EQ(ensemble.role(2), Role::kFollower);
@@ -86,7 +86,7 @@ TEST_F(Zab, FollowersOfAPausedLeaderServeUntilSyncLimit) {
     EXPECT_EQ(ensemble.last_stop_reason.at(2), ZabReason::kSyncLimit);
 }
 
-TEST_F(Zab, ALeaderWithoutFollowersCommitsNothingAndStopsWithinATick) {
+TEST_F(Zab, a_leader_without_followers_commits_nothing_and_stops_within_a_tick) {
     ensemble.process(1).crash();
     ensemble.process(2).crash();
     ensemble.write(3, {"a"});
@@ -96,13 +96,13 @@ TEST_F(Zab, ALeaderWithoutFollowersCommitsNothingAndStopsWithinATick) {
     EXPECT_EQ(ensemble.last_stop_reason.at(3), ZabReason::kQuorumLost);
 }
 
-TEST_F(Zab, AnIdleEnsembleEmitsNoFacts) {
+TEST_F(Zab, an_idle_ensemble_emits_no_facts) {
     const auto before = ensemble.simulation.trace().size();
     ensemble.run_for(60_s);
     EXPECT_EQ(ensemble.simulation.trace().size(), before);
 }
 
-TEST_F(Zab, ConcurrentRequestsKeepTheirOrderAndShareSyncs) {
+TEST_F(Zab, concurrent_requests_keep_their_order_and_share_syncs) {
     for (const std::string& word : numbered(100)) ensemble.submit(1, word);
     ensemble.run_for(1_s);
     EXPECT_EQ(ensemble.confirmed, numbered(100));
@@ -110,7 +110,7 @@ TEST_F(Zab, ConcurrentRequestsKeepTheirOrderAndShareSyncs) {
     EXPECT_LT(ensemble.log_syncs, 15);
 }
 
-TEST_F(Zab, SyncIsAnsweredAfterEarlierRequestsAndBeforeLaterOnes) {
+TEST_F(Zab, sync_is_answered_after_earlier_requests_and_before_later_ones) {
     for (const int id : {1, 3}) {
         for (const char* word : {"a", "b", "c"}) ensemble.submit(id, word);
         ensemble.server(id)->peer.sync(RequestId(7));
@@ -120,7 +120,7 @@ TEST_F(Zab, SyncIsAnsweredAfterEarlierRequestsAndBeforeLaterOnes) {
     }
 }
 
-TEST_F(Zab, QuestionsAndPingRepliesReachTheLeader) {
+TEST_F(Zab, questions_and_ping_replies_reach_the_leader) {
     ensemble.server(1)->peer.ask(RequestId(7), wire::Bytes::copy_of("alive"));
     ensemble.server(2)->next_ping_reply = wire::Bytes::copy_of("touched");
     ensemble.run_for(2_s);
@@ -128,7 +128,7 @@ TEST_F(Zab, QuestionsAndPingRepliesReachTheLeader) {
     EXPECT_EQ(ensemble.server(3)->heard, Words{"touched"});
 }
 
-TEST_F(Zab, AFollowerThatIsALittleBehindGetsDiff) {
+TEST_F(Zab, a_follower_that_is_a_little_behind_gets_diff) {
     ensemble.process(1).crash();
     ensemble.write(2, {"a", "b"});
     restart(1);
@@ -136,7 +136,7 @@ TEST_F(Zab, AFollowerThatIsALittleBehindGetsDiff) {
     EXPECT_EQ(words(1), (Words{"a", "b"}));
 }
 
-TEST_F(Zab, AFollowerThatIsAheadGetsTrunc) {
+TEST_F(Zab, a_follower_that_is_ahead_gets_trunc) {
     depose_leader_with_a_proposal();
     restart(3);
     EXPECT_EQ(ensemble.last_sync_kind.at(3), ZabSyncKind::kTrunc);
@@ -146,7 +146,7 @@ TEST_F(Zab, AFollowerThatIsAheadGetsTrunc) {
     EXPECT_EQ(words(3), (Words{"a", "b"}));
 }
 
-TEST_F(Zab, AFollowerThatDivergedBeforeANewerCommitGetsSnap) {
+TEST_F(Zab, a_follower_that_diverged_before_a_newer_commit_gets_snap) {
     depose_leader_with_a_proposal();
     ensemble.write(1, {"b"});
     restart(3);
@@ -155,7 +155,7 @@ TEST_F(Zab, AFollowerThatDivergedBeforeANewerCommitGetsSnap) {
     EXPECT_EQ(words(3), (Words{"a", "b"}));
 }
 
-TEST_F(Zab, AServerGivesUpCommittedTransactionsThatAWipedQuorumLacks) {
+TEST_F(Zab, a_server_gives_up_committed_transactions_that_a_wiped_quorum_lacks) {
     ensemble.write(1, {"a"});
     ensemble.process(1).pause();
     for (const int id : {2, 3}) ensemble.host(id).wipe();
@@ -170,7 +170,7 @@ TEST_F(Zab, AServerGivesUpCommittedTransactionsThatAWipedQuorumLacks) {
     ensemble.violations.clear();
 }
 
-TEST_F(Zab, AFollowerWithAStuckDiskIsDisconnectedAfterSyncLimit) {
+TEST_F(Zab, a_follower_with_a_stuck_disk_is_disconnected_after_sync_limit) {
     const auto fault = ensemble.host(1).disk().install(
         {.path = "*", .operation = sim::DiskOperation::kSync, .effect = sim::disk_fault::Stuck{}});
     ensemble.write(2, {"a"});
@@ -179,7 +179,7 @@ TEST_F(Zab, AFollowerWithAStuckDiskIsDisconnectedAfterSyncLimit) {
     EXPECT_EQ(ensemble.role(1), std::nullopt);
 }
 
-TEST_F(Zab, AServerExitsWhenASyncFails) {
+TEST_F(Zab, a_server_exits_when_a_sync_fails) {
     const auto fault =
         ensemble.host(3).disk().install({.path = "*", .operation = sim::DiskOperation::kSync});
     ensemble.write(1, {"a"});
@@ -189,7 +189,7 @@ TEST_F(Zab, AServerExitsWhenASyncFails) {
     EXPECT_EQ(ensemble.role(2), Role::kLeader);
 }
 
-TEST_F(Zab, AServerDoesNotStartWithAnyByteOfItsLogCorrupt) {
+TEST_F(Zab, a_server_does_not_start_with_any_byte_of_its_log_corrupt) {
     ensemble.write(1, {"a", "b"});
     ensemble.process(1).crash();
     sim::Disk& disk = ensemble.host(1).disk();
@@ -203,7 +203,7 @@ TEST_F(Zab, AServerDoesNotStartWithAnyByteOfItsLogCorrupt) {
               Words(static_cast<std::size_t>(size), std::string(kFirstLog) + ": CRC check failed"));
 }
 
-TEST(ZabLog, AServerStartsAfterAPowerLossDuringASync) {
+TEST(ZabLog, a_server_starts_after_a_power_loss_during_a_sync) {
     for (std::uint64_t seed = 1; seed <= 40; ++seed) {
         Ensemble ensemble(1, {}, seed);
         ensemble.run_for(1_s);
@@ -233,7 +233,7 @@ protected:
     }
 };
 
-TEST_F(ZabWithShortLogs, AFollowerThatIsFarBehindGetsSnap) {
+TEST_F(ZabWithShortLogs, a_follower_that_is_far_behind_gets_snap) {
     ensemble.process(1).crash();
     ensemble.write(2, numbered(5));
     restart(1);
@@ -241,7 +241,7 @@ TEST_F(ZabWithShortLogs, AFollowerThatIsFarBehindGetsSnap) {
     EXPECT_EQ(words(1), numbered(5));
 }
 
-TEST_F(ZabWithShortLogs, APurgeKeepsThreeSnapshotsAndAnOlderOneReplacesACorruptOne) {
+TEST_F(ZabWithShortLogs, a_purge_keeps_three_snapshots_and_an_older_one_replaces_a_corrupt_one) {
     ensemble.write(1, numbered(50));
     ASSERT_EQ(files(1, "snapshot.").size(), 3u);
     EXPECT_LE(files(1, "log.").size(), 4u);
@@ -267,7 +267,7 @@ Words words_after_a_power_loss_that_follows_diff(std::optional<PlantedBug> bug) 
     return ensemble.server(3)->words;
 }
 
-TEST(ZabPlantedBug, AnAckOfNewLeaderBeforeTheSyncLosesACommittedTransaction) {
+TEST(ZabPlantedBug, an_ack_of_new_leader_before_the_sync_loses_a_committed_transaction) {
     EXPECT_EQ(words_after_a_power_loss_that_follows_diff(std::nullopt), Words{"a"});
     EXPECT_EQ(words_after_a_power_loss_that_follows_diff(PlantedBug::kAckNewleaderBeforeSync),
               Words{});
@@ -329,12 +329,12 @@ Words violations_under_faults(std::uint64_t seed, std::optional<PlantedBug> bug)
     return violations;
 }
 
-RC_GTEST_PROP(ZabUnderFaults, ServersAgreeAndKeepAllConfirmedTransactions, ()) {
+RC_GTEST_PROP(ZabUnderFaults, servers_agree_and_keep_all_confirmed_transactions, ()) {
     const auto seed = *rc::gen::noShrink(rc::gen::resize(100, rc::gen::arbitrary<std::uint64_t>()));
     RC_ASSERT(violations_under_faults(seed, std::nullopt) == Words{});
 }
 
-TEST(ZabPlantedBug, RandomFaultsFindTheAckOfNewLeaderBeforeTheSync) {
+TEST(ZabPlantedBug, random_faults_find_the_ack_of_new_leader_before_the_sync) {
     std::uint64_t seed = 1;
     while (violations_under_faults(seed, PlantedBug::kAckNewleaderBeforeSync).empty()) {
         ASSERT_LT(++seed, 100u);

@@ -29,24 +29,24 @@ std::vector<std::string> candidates_in_words(const Deployment& deployment, Harm 
     return texts;
 }
 
-TEST(Changes, AgainstALossASoundClusterCanOnlySyncEachWrite) {
+TEST(Changes, against_a_loss_a_sound_cluster_can_only_sync_each_write) {
     EXPECT_THAT(candidates_in_words(sound_brokers(), Harm::kLost),
                 testing::ElementsAre("log.flush.interval.messages=1"));
 }
 
-TEST(Changes, ThreeReplicasBringThreeBrokersAndAMinimumIsrOfTwo) {
+TEST(Changes, three_replicas_bring_three_brokers_and_a_minimum_isr_of_two) {
     EXPECT_THAT(candidates_in_words(brokers_with(1, {}), Harm::kLost),
                 testing::ElementsAre("default.replication.factor=3 min.insync.replicas=2 "
                                      "offsets.topic.replication.factor=3 brokers=3",
                                      "log.flush.interval.messages=1"));
 }
 
-TEST(Changes, AFixOfAnOutageCanHaveASyncAgainstTheLossThatItBrings) {
+TEST(Changes, a_fix_of_an_outage_can_have_a_sync_against_the_loss_that_it_brings) {
     EXPECT_THAT(candidates_in_words(sound_brokers(), Harm::kWriteOutage),
                 Contains("log.flush.interval.messages=1"));
 }
 
-TEST(Changes, IdempotenceBringsTheSettingsThatItNeeds) {
+TEST(Changes, idempotence_brings_the_settings_that_it_needs) {
     Deployment deployment = sound_brokers();
     deployment.clients = {
         {Scope::kProducer, 0, {{"acks", "1"}, {"max.in.flight.requests.per.connection", "1000"}}}};
@@ -54,7 +54,7 @@ TEST(Changes, IdempotenceBringsTheSettingsThatItNeeds) {
               "enable.idempotence=true acks=all max.in.flight.requests.per.connection=5");
 }
 
-TEST(Changes, OnlyTheTopicsOfHarmedGroupsAreChanged) {
+TEST(Changes, only_the_topics_of_harmed_groups_are_changed) {
     Deployment deployment = sound_brokers(6, {"a", "b", "c"});
     deployment.topics = {{"x", 1, 1}, {"y", 1, 1}, {"z", 1, 2}, {"near", 1, 3, {{1, 4, 2}}}};
     EXPECT_EQ(candidates_in_words(deployment, Harm::kLost, {0}).front(),
@@ -62,7 +62,7 @@ TEST(Changes, OnlyTheTopicsOfHarmedGroupsAreChanged) {
     EXPECT_EQ(candidates_in_words(deployment, Harm::kLost, {2}).front(), "near:racks=3");
 }
 
-TEST(Changes, AllCandidatesTogetherGiveAValidClusterThatNeedsNoMore) {
+TEST(Changes, all_candidates_together_give_a_valid_cluster_that_needs_no_more) {
     Deployment weak = brokers_with(2, {{"unclean.leader.election.enable", "true"}}, {"a", "b"});
     weak.nodes.resize(3);
     weak.nodes[0].has_volume = false;

@@ -25,7 +25,7 @@ bool row_shows(const Deployment& deployment, std::string_view fault,
 
 constexpr auto kLostRecords = &checkers::RunImpact::lost;
 
-TEST(FaultRows, EachPlanCanBeWrittenAndReadAgain) {
+TEST(FaultRows, each_plan_can_be_written_and_read_again) {
     Deployment single = brokers_with(1, {});
     single.nodes = {{.id = 1, .roles = model::config::ProcessRoles::kBrokerAndController}};
     Deployment early = sound_brokers(4, {"a", "b"});
@@ -46,7 +46,7 @@ TEST(FaultRows, EachPlanCanBeWrittenAndReadAgain) {
     }
 }
 
-TEST(FaultRows, ASeedGivesTheSameFaultWithOtherSettings) {
+TEST(FaultRows, a_seed_gives_the_same_fault_with_other_settings) {
     const SmallCluster weak =
         valid_cluster_of(brokers_with(3, {{"default.replication.factor", "2"}}));
     const SmallCluster sound = valid_cluster_of(sound_brokers());
@@ -56,7 +56,7 @@ TEST(FaultRows, ASeedGivesTheSameFaultWithOtherSettings) {
     }
 }
 
-TEST(FaultRows, ASoundClusterLosesNothingUnlessAllBrokersLosePower) {
+TEST(FaultRows, a_sound_cluster_loses_nothing_unless_all_brokers_lose_power) {
     const Deployment sound = sound_brokers(3, {"a", "b", "c"});
     for (const Row& row : rows_of(valid_cluster_of(sound))) {
         EXPECT_EQ(row_shows(sound, row.fault, kLostRecords, 3), row.fault == "power-loss-all")
@@ -64,13 +64,13 @@ TEST(FaultRows, ASoundClusterLosesNothingUnlessAllBrokersLosePower) {
     }
 }
 
-TEST(FaultRows, OneReplicaLosesRecordsInAPowerLossButNotInACrash) {
+TEST(FaultRows, one_replica_loses_records_in_a_power_loss_but_not_in_a_crash) {
     const Deployment deployment = brokers_with(3, {{"min.insync.replicas", "2"}});
     EXPECT_TRUE(row_shows(deployment, "power-loss", kLostRecords));
     EXPECT_FALSE(row_shows(deployment, "crash", kLostRecords, 5));
 }
 
-TEST(FaultRows, AMinimumIsrOfOneLosesRecordsWithTheLastReplicaInSync) {
+TEST(FaultRows, a_minimum_isr_of_one_loses_records_with_the_last_replica_in_sync) {
     const auto with_replicas = [](const char* replicas) {
         return brokers_with(3, {{"default.replication.factor", replicas}});
     };
@@ -81,20 +81,21 @@ TEST(FaultRows, AMinimumIsrOfOneLosesRecordsWithTheLastReplicaInSync) {
     EXPECT_TRUE(row_shows(syncing, "last-replica-disk-loss", kLostRecords));
 }
 
-TEST(FaultRows, WithoutEligibleLeaderReplicasTheDiskOfTheLastReplicaTakesRecordsWithIt) {
+TEST(FaultRows,
+     without_eligible_leader_replicas_the_disk_of_the_last_replica_takes_records_with_it) {
     Deployment deployment = sound_brokers();
     deployment.version = KafkaVersion{3, 6};
     EXPECT_TRUE(row_shows(deployment, "last-replica-disk-loss", kLostRecords, 2));
 }
 
-TEST(FaultRows, WithoutVolumesOneNewPodLosesNothingButAllAtOnceDo) {
+TEST(FaultRows, without_volumes_one_new_pod_loses_nothing_but_all_at_once_do) {
     Deployment deployment = sound_brokers();
     for (Node& node : deployment.nodes) node.has_volume = false;
     EXPECT_FALSE(row_shows(deployment, "rolling-restart", kLostRecords, 2));
     EXPECT_TRUE(row_shows(deployment, "restart-all", kLostRecords));
 }
 
-TEST(FaultRows, ANodeWithoutAVolumeLosesItsFilesOnlyWithTheirContainerPodOrMemory) {
+TEST(FaultRows, a_node_without_a_volume_loses_its_files_only_with_their_container_pod_or_memory) {
     const auto wiping_rows = [](ErasedBy erased_by) {
         Deployment deployment = sound_brokers();
         deployment.erased_by = erased_by;
@@ -114,12 +115,12 @@ TEST(FaultRows, ANodeWithoutAVolumeLosesItsFilesOnlyWithTheirContainerPodOrMemor
     EXPECT_EQ(wiping_rows(ErasedBy::kEachRestart), "crash power-loss rolling-restart restart-all ");
 }
 
-TEST(FaultRows, AreOrderedByTheirFrequency) {
+TEST(FaultRows, are_ordered_by_their_frequency) {
     EXPECT_TRUE(
         std::ranges::is_sorted(rows_of(valid_cluster_of(sound_brokers())), {}, &Row::frequency));
 }
 
-TEST(FaultRows, OneReplicaOfTheOffsetsStopsGroupsInACrash) {
+TEST(FaultRows, one_replica_of_the_offsets_stops_groups_in_a_crash) {
     Deployment deployment = sound_brokers();
     const auto read_outage = [&] {
         const RunResult result = run(plan_of(valid_cluster_of(deployment), "crash", 1));
@@ -130,7 +131,7 @@ TEST(FaultRows, OneReplicaOfTheOffsetsStopsGroupsInACrash) {
     EXPECT_GT(read_outage(), kLongestFailover);
 }
 
-TEST(FaultRows, ARollingRestartKeepsEnoughReplicasInSync) {
+TEST(FaultRows, a_rolling_restart_keeps_enough_replicas_in_sync) {
     const SmallCluster cluster = valid_cluster_of(sound_brokers());
     for (std::uint64_t seed = 0; seed < 3; ++seed) {
         const RunResult result = run(plan_of(cluster, "rolling-restart", seed));
@@ -141,7 +142,7 @@ TEST(FaultRows, ARollingRestartKeepsEnoughReplicasInSync) {
     }
 }
 
-TEST(FaultRows, AWeakProducerLosesRepeatsAndReordersRecords) {
+TEST(FaultRows, a_weak_producer_loses_repeats_and_reorders_records) {
     Deployment deployment = sound_brokers();
     deployment.clients = {{Scope::kProducer, 0, {{"acks", "1"}, {"linger.ms", "200"}}}};
     EXPECT_TRUE(row_shows(deployment, "crash", kLostRecords));

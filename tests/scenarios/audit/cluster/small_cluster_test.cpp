@@ -20,7 +20,7 @@ std::string joined_notes(const std::vector<Note>& notes) {
     return text;
 }
 
-TEST(SmallCluster, ClientsAloneGetASoundClusterAndThatIsSaid) {
+TEST(SmallCluster, clients_alone_get_a_sound_cluster_and_that_is_said) {
     const SmallCluster cluster =
         valid_cluster_of({.sources = {{"producer.properties", Format::kJavaClient}},
                           .clients = {{Scope::kProducer, 0, {{"acks", "1"}}}}});
@@ -34,7 +34,7 @@ TEST(SmallCluster, ClientsAloneGetASoundClusterAndThatIsSaid) {
     EXPECT_THAT(notes, testing::Not(HasSubstr("No producer is given")));
 }
 
-TEST(SmallCluster, AnEarlyReleaseHasItsOwnDefaultsAndANoteOnWhatItLacks) {
+TEST(SmallCluster, an_early_release_has_its_own_defaults_and_a_note_on_what_it_lacks) {
     Deployment deployment = sound_brokers();
     deployment.nodes.resize(3);
     deployment.zookeepers = 4;
@@ -49,7 +49,7 @@ TEST(SmallCluster, AnEarlyReleaseHasItsOwnDefaultsAndANoteOnWhatItLacks) {
     EXPECT_THAT(cluster.assumed[0].text, testing::Not(HasSubstr("KIP-320")));
 }
 
-TEST(SmallCluster, EligibleLeaderReplicasAreOffBeforeKafka41) {
+TEST(SmallCluster, eligible_leader_replicas_are_off_before_kafka_41) {
     for (const KafkaVersion version : {KafkaVersion{3, 7}, {4, 0}, {4, 1}}) {
         Deployment deployment = sound_brokers();
         deployment.version = version;
@@ -60,7 +60,7 @@ TEST(SmallCluster, EligibleLeaderReplicasAreOffBeforeKafka41) {
     }
 }
 
-TEST(SmallCluster, AnOldMetadataVersionSwitchesLaterFeaturesOff) {
+TEST(SmallCluster, an_old_metadata_version_switches_later_features_off) {
     Deployment deployment = sound_brokers();
     EXPECT_THAT(joined_notes(valid_cluster_of(deployment).assumed), HasSubstr("(KIP-966) are on"));
     deployment.metadata_version = KafkaVersion{3, 8};
@@ -71,7 +71,7 @@ TEST(SmallCluster, AnOldMetadataVersionSwitchesLaterFeaturesOff) {
     EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("with the metadata version 3.8"));
 }
 
-TEST(SmallCluster, NewTopicsAreSimulatedBesideListedOnesIfTheirDefaultsAreKnown) {
+TEST(SmallCluster, new_topics_are_simulated_beside_listed_ones_if_their_defaults_are_known) {
     Deployment deployment = brokers_with(3, {});
     deployment.topics = {{"new-topic", 1, 3}};
     const SmallCluster cluster = valid_cluster_of(deployment);
@@ -84,7 +84,7 @@ TEST(SmallCluster, NewTopicsAreSimulatedBesideListedOnesIfTheirDefaultsAreKnown)
                 HasSubstr("New topics are not simulated"));
 }
 
-TEST(SmallCluster, ThousandsOfTopicsOnThirtyBrokersBecomeAFewOnFewWithTheSameRacks) {
+TEST(SmallCluster, thousands_of_topics_on_thirty_brokers_become_a_few_on_few_with_the_same_racks) {
     Deployment deployment = sound_brokers(30, {"a", "b", "c"});
     for (int i = 0; i < 5000; ++i) {
         const int first = i % 27 + 1;
@@ -113,7 +113,7 @@ TEST(SmallCluster, ThousandsOfTopicsOnThirtyBrokersBecomeAFewOnFewWithTheSameRac
     EXPECT_EQ(*read_scenario(cluster.file, "audit.toml"), cluster.scenario);
 }
 
-TEST(SmallCluster, OfTooManyGroupsTheWeakestOfEachKindAreSimulatedAndThatIsSaid) {
+TEST(SmallCluster, of_too_many_groups_the_weakest_of_each_kind_are_simulated_and_that_is_said) {
     Deployment deployment = sound_brokers();
     deployment.topics = {{"safe", 1, 3},
                          {"one", 1, 1},
@@ -132,7 +132,7 @@ TEST(SmallCluster, OfTooManyGroupsTheWeakestOfEachKindAreSimulatedAndThatIsSaid)
     EXPECT_THAT(cluster.topics_left_out, ElementsAre("synced"));
 }
 
-TEST(SmallCluster, OfTooManyClientsTheWeakestThatDifferAreSimulated) {
+TEST(SmallCluster, of_too_many_clients_the_weakest_that_differ_are_simulated) {
     Deployment deployment = sound_brokers();
     for (const char* acks : {"all", "1"}) {
         for (const char* linger : {"1", "2", "3"}) {
@@ -147,7 +147,7 @@ TEST(SmallCluster, OfTooManyClientsTheWeakestThatDifferAreSimulated) {
     EXPECT_EQ(cluster.ignored.size(), 3u);
 }
 
-TEST(SmallCluster, BrokersThatDisagreeAreNamedAndAllGetTheWeakestValue) {
+TEST(SmallCluster, brokers_that_disagree_are_named_and_all_get_the_weakest_value) {
     for (const std::size_t odd : {0u, 2u}) {
         Deployment deployment = sound_brokers();
         deployment.nodes[odd].config["min.insync.replicas"] = "1";
@@ -161,7 +161,7 @@ TEST(SmallCluster, BrokersThatDisagreeAreNamedAndAllGetTheWeakestValue) {
     }
 }
 
-TEST(SmallCluster, OfMixedBrokersThoseWithoutAVolumeAreTakenAndThatIsSaid) {
+TEST(SmallCluster, of_mixed_brokers_those_without_a_volume_are_taken_and_that_is_said) {
     Deployment deployment = sound_brokers(6);
     for (const std::size_t i : {3u, 4u, 5u}) deployment.nodes[i].has_volume = false;
     const SmallCluster cluster = valid_cluster_of(deployment);
@@ -169,7 +169,7 @@ TEST(SmallCluster, OfMixedBrokersThoseWithoutAVolumeAreTakenAndThatIsSaid) {
     EXPECT_THAT(joined_notes(cluster.assumed), HasSubstr("3 of 6 brokers have no volume"));
 }
 
-TEST(SmallCluster, IgnoredKeysAreListedByReasonWithAMisspeltOneFirst) {
+TEST(SmallCluster, ignored_keys_are_listed_by_reason_with_a_misspelt_one_first) {
     const SmallCluster cluster = valid_cluster_of(brokers_with(3, {{"num.io.threads", "8"},
                                                                    {"listeners", "SSL://:9093"},
                                                                    {"ssl.client.auth", "required"},
@@ -180,7 +180,7 @@ TEST(SmallCluster, IgnoredKeysAreListedByReasonWithAMisspeltOneFirst) {
     EXPECT_FALSE(cluster.scenario.cluster.config.contains("ssl.client.auth"));
 }
 
-TEST(SmallCluster, TheTopicOfTransactionsIsSimulatedOnlyWithThemAndOtherwiseNamed) {
+TEST(SmallCluster, the_topic_of_transactions_is_simulated_only_with_them_and_otherwise_named) {
     Deployment deployment = sound_brokers();
     deployment.topics = {{"__transaction_state", 50, 2}};
     EXPECT_THAT(joined_notes(valid_cluster_of(deployment).ignored),
@@ -191,7 +191,7 @@ TEST(SmallCluster, TheTopicOfTransactionsIsSimulatedOnlyWithThemAndOtherwiseName
     EXPECT_EQ(cluster.scenario.cluster.config.at("transaction.state.log.replication.factor"), "2");
 }
 
-TEST(SmallCluster, AnInvalidValueOrAConflictIsAnErrorOfItsFile) {
+TEST(SmallCluster, an_invalid_value_or_a_conflict_is_an_error_of_its_file) {
     const auto invalid = small_cluster_of(brokers_with(3, {{"min.insync.replicas", "many"}}));
     ASSERT_FALSE(invalid);
     EXPECT_THAT(to_string(invalid.error()), HasSubstr("server.properties: Invalid value"));
@@ -203,7 +203,7 @@ TEST(SmallCluster, AnInvalidValueOrAConflictIsAnErrorOfItsFile) {
     EXPECT_THAT(to_string(conflict.error()), HasSubstr("acks"));
 }
 
-TEST(SmallCluster, ATopicThatNeedsMoreBrokersIsNamedWithItsSetting) {
+TEST(SmallCluster, a_topic_that_needs_more_brokers_is_named_with_its_setting) {
     EXPECT_THAT(joined_notes(valid_cluster_of(brokers_with(1, {})).assumed),
                 HasSubstr("__consumer_offsets cannot be created: it needs 3 brokers "
                           "(offsets.topic.replication.factor)"));

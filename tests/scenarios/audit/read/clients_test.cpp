@@ -78,7 +78,7 @@ std::string with_safer_clients(const FileText& file, std::vector<Change> changes
     return text;
 }
 
-TEST(JavaClientFile, HasAProducerAConsumerOrBoth) {
+TEST(JavaClientFile, has_a_producer_a_consumer_or_both) {
     const auto clients = [](const char* text) {
         return deployment_in_texts({{"client.properties", text}});
     };
@@ -95,7 +95,7 @@ TEST(JavaClientFile, HasAProducerAConsumerOrBoth) {
     with_safer_clients({"c.properties", "acks : 1\ngroup.id=g\nretries=\\\n  0\n"});
 }
 
-TEST(JavaClientFile, IsRefusedIfItIsInvalidOrOfAFrameworkWithOtherDefaults) {
+TEST(JavaClientFile, is_refused_if_it_is_invalid_or_of_a_framework_with_other_defaults) {
     EXPECT_THAT(refusal_of_text("p", "linger.ms=1\nacks=2\n"), HasSubstr("p:2:1: invalid value"));
     EXPECT_THAT(refusal_of_text("p", "acks=${ACKS}\n"), HasSubstr("${ACKS}"));
     for (const char* text : {"bootstrap.servers=a:1\napplication.id=counts\n",
@@ -104,7 +104,7 @@ TEST(JavaClientFile, IsRefusedIfItIsInvalidOrOfAFrameworkWithOtherDefaults) {
     }
 }
 
-TEST(ClientFiles, AreRejectedIfOnlyAPartOfThemIsUnderstood) {
+TEST(ClientFiles, are_rejected_if_only_a_part_of_them_is_understood) {
     const std::pair<const char*, const char*> cases[] = {
         {"bootstrap.servers=a:1\nproducer.acks=0\n", "p:2:1: producer.acks is a key of an app"},
         {"[default]\nbootstrap.servers=a:1\n[producer]\nacks=0\n", "p:1:1: this line is not"},
@@ -115,7 +115,7 @@ TEST(ClientFiles, AreRejectedIfOnlyAPartOfThemIsUnderstood) {
         EXPECT_THAT(refusal_of_text("p", text), HasSubstr(error));
 }
 
-TEST(ClientFiles, ListEachSettingThatIsIgnored) {
+TEST(ClientFiles, list_each_setting_that_is_ignored) {
     const std::pair<const char*, const char*> cases[] = {
         {"acks=1\nssl.key.password=a\n", "ssl.key.password"},
         {"metadata.broker.list=a\nsasl.username=a\n", "sasl.username"},
@@ -128,7 +128,7 @@ TEST(ClientFiles, ListEachSettingThatIsIgnored) {
     }
 }
 
-TEST(ClientFiles, LeaveNoSecretInTheDeployment) {
+TEST(ClientFiles, leave_no_secret_in_the_deployment) {
     for (const FileText& file : std::vector<FileText>{
              {"java",
               "acks=1\nssl.key.password=hunter2\nsasl.jaas.config=M required \\\n"
@@ -148,7 +148,7 @@ TEST(ClientFiles, LeaveNoSecretInTheDeployment) {
     }
 }
 
-TEST(LibrdkafkaFile, HasItsOwnNamesUnitsAndDefaults) {
+TEST(LibrdkafkaFile, has_its_own_names_units_and_defaults) {
     const FileText file{"sensor.conf",
                         "metadata.broker.list = a:1\nrequest.required.acks = 1\n"
                         "message.send.max.retries = 4\nmessage.timeout.ms = 5000\n"
@@ -176,7 +176,7 @@ TEST(LibrdkafkaFile, HasItsOwnNamesUnitsAndDefaults) {
                                       {"delivery.timeout.ms", "2147483647"}}));
 }
 
-TEST(LibrdkafkaFile, HasAConsumerThatStoresOffsetsBeforeItProcessesRecords) {
+TEST(LibrdkafkaFile, has_a_consumer_that_stores_offsets_before_it_processes_records) {
     const FileText file{"c.conf",
                         "group.id=g\nauto.offset.reset=smallest\nfetch.wait.max.ms=100\n"
                         "partition.assignment.strategy=cooperative-sticky\n"};
@@ -190,7 +190,7 @@ TEST(LibrdkafkaFile, HasAConsumerThatStoresOffsetsBeforeItProcessesRecords) {
         HasSubstr("# The application stores each offset"));
 }
 
-TEST(LibrdkafkaFile, CanHaveAPrefixBeforeTheKeysOfTopics) {
+TEST(LibrdkafkaFile, can_have_a_prefix_before_the_keys_of_topics) {
     const FileText file{
         "p", "acks=all\ntopic.request.required.acks=1\ntopic.metadata.refresh.interval.ms=7\n"};
     EXPECT_THAT(config_of_client(deployment_in_texts({file}), Scope::kProducer),
@@ -198,7 +198,7 @@ TEST(LibrdkafkaFile, CanHaveAPrefixBeforeTheKeysOfTopics) {
     EXPECT_THAT(with_safer_clients(file), HasSubstr("topic.request.required.acks=all"));
 }
 
-TEST(SpringBootFile, HasTheClientThatACommonPropertyBelongsTo) {
+TEST(SpringBootFile, has_the_client_that_a_common_property_belongs_to) {
     const auto config = [](const std::string& common, const std::string& own, Scope scope) {
         const std::string text =
             fmt::format("spring.kafka.properties.{}\nspring.kafka.{}\n", common, own);
@@ -211,7 +211,7 @@ TEST(SpringBootFile, HasTheClientThatACommonPropertyBelongsTo) {
         config("request.timeout.ms=900", "producer.acks=1", Scope::kConsumer).contains("missing"));
 }
 
-TEST(SpringBootFile, IsBoundAsSpringBindsIt) {
+TEST(SpringBootFile, is_bound_as_spring_binds_it) {
     const Deployment read = deployment_in_texts({{"application.yml", R"(
 app.tries: 7
 app.version: @project.version@
@@ -255,7 +255,7 @@ spring:
                 HasSubstr("a.properties:2:1: acks depends on ${a}"));
 }
 
-TEST(SpringBootFile, HasTheSettingsOfItsActiveProfiles) {
+TEST(SpringBootFile, has_the_settings_of_its_active_profiles) {
     const auto acks = [](std::vector<FileText> files) {
         return config_of_client(deployment_in_texts(std::move(files)), Scope::kProducer)["acks"];
     };
@@ -279,7 +279,7 @@ TEST(SpringBootFile, HasTheSettingsOfItsActiveProfiles) {
     EXPECT_THAT(refusal_of_text(base.path, base.text), HasSubstr("below spring.kafka"));
 }
 
-TEST(SpringBootFile, IsEditedInItsOwnShape) {
+TEST(SpringBootFile, is_edited_in_its_own_shape) {
     EXPECT_EQ(with_safer_clients({"application.yml", R"(spring:
   kafka:
     consumer:
@@ -311,7 +311,7 @@ server.port: 80
          "spring.kafka.properties[acks]=1\n#---\nspring.profiles=dev\nspring.a=1\n"});
 }
 
-TEST(TopicDescriptionsFile, IsReadInTheLayoutOfEachRelease) {
+TEST(TopicDescriptionsFile, is_read_in_the_layout_of_each_release) {
     const Deployment read = deployment_in_texts({{"topics.txt", R"($ kafka-topics --describe
 Topic:old	PartitionCount:1	ReplicationFactor:2	Configs:	MarkedForDeletion:true
 	Topic: old	Partition: 0	Leader: -1	Replicas: 0,7	Isr: 7
@@ -335,7 +335,7 @@ Topic: new	TopicId: XJsEDRJttT9Y9WF6gGm2EA	PartitionCount: 2	ReplicationFactor: 
                 HasSubstr("min.insync.replicas=2 --entity-type topics --entity-name old"));
 }
 
-TEST(TopicDescriptionsFile, IsRefusedIfItIsIncomplete) {
+TEST(TopicDescriptionsFile, is_refused_if_it_is_incomplete) {
     const std::string topic = "Topic: t PartitionCount: 2 ReplicationFactor: 1 Configs:\n";
     const std::string partition = " Topic: t Partition: 0 Leader: 1 Replicas: ";
     EXPECT_THAT(refusal_of_text("f", topic + partition + "1 Isr: 1\n"),

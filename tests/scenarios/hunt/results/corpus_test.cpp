@@ -41,13 +41,13 @@ protected:
                                 testing::UnitTest::GetInstance()->current_test_info()->name();
 };
 
-TEST_F(Corpus, IsEmptyWithoutAFolder) {
+TEST_F(Corpus, is_empty_without_a_folder) {
     const auto corpus = read_corpus(folder_);
     ASSERT_TRUE(corpus);
     EXPECT_TRUE(corpus->empty());
 }
 
-TEST_F(Corpus, GivesBackWhatWasKept) {
+TEST_F(Corpus, gives_back_what_was_kept) {
     const std::string path = keep_lost("Found by a test.");
     EXPECT_EQ(path, folder_ + "/durability.acked-survives/" + kLost.signature + ".toml");
     const CorpusEntry kept = only();
@@ -60,20 +60,20 @@ TEST_F(Corpus, GivesBackWhatWasKept) {
     EXPECT_EQ(kept.plan, plan);
 }
 
-TEST_F(Corpus, ReplacesAnOlderPlanOfTheSameFailure) {
+TEST_F(Corpus, replaces_an_older_plan_of_the_same_failure) {
     keep_lost();
     keep_lost();
     EXPECT_EQ(read_corpus(folder_)->size(), 1u);
 }
 
-TEST_F(Corpus, KeepsCrashesWhichNoPlanCanExpect) {
+TEST_F(Corpus, keeps_crashes_which_no_plan_can_expect) {
     ASSERT_TRUE(keep(folder_, small_plan(),
                      {.property = "crash", .signature = "crash-1", .summary = "it crashed"}));
     EXPECT_TRUE(only().is_open());
     EXPECT_TRUE(only().plan.expect.empty());
 }
 
-TEST_F(Corpus, TurnsAFixedFailureIntoARegressionTest) {
+TEST_F(Corpus, turns_a_fixed_failure_into_a_regression_test) {
     keep_lost("A note.");
     ASSERT_TRUE(mark_fixed(only()));
     const CorpusEntry kept = only();
@@ -82,7 +82,7 @@ TEST_F(Corpus, TurnsAFixedFailureIntoARegressionTest) {
     EXPECT_EQ(kept.failure.signature, kLost.signature);
 }
 
-TEST_F(Corpus, NamesAFileThatIsNoPlanOfACorpus) {
+TEST_F(Corpus, names_a_file_that_is_no_plan_of_a_corpus) {
     fs::create_directories(folder_);
     std::ofstream(folder_ + "/x.toml") << "plan = 1\n";
     const auto corpus = read_corpus(folder_);
@@ -90,12 +90,12 @@ TEST_F(Corpus, NamesAFileThatIsNoPlanOfACorpus) {
     EXPECT_NE(corpus.error().find("x.toml"), std::string::npos);
 }
 
-TEST_F(Corpus, CallsAPlanStaleThatCannotBeReadAnyMore) {
+TEST_F(Corpus, calls_a_plan_stale_that_cannot_be_read_any_more) {
     std::ofstream(keep_lost(), std::ios::app) << "\n[[fault]]\nat = \"1s\"\nmelt = \"broker-1\"\n";
     EXPECT_EQ(corpus_status_of(only(), {}), CorpusStatus::kStale);
 }
 
-TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
+TEST_F(Corpus, compares_an_outcome_with_what_was_recorded) {
     keep_lost();
     const Outcome held{.ending = Outcome::Ending::kHeld};
     const Outcome same{.ending = Outcome::Ending::kViolated, .failures = {kLost}};
@@ -111,7 +111,7 @@ TEST_F(Corpus, ComparesAnOutcomeWithWhatWasRecorded) {
     EXPECT_EQ(corpus_status_of(kept, same), CorpusStatus::kFailsAgain);
 }
 
-TEST(PlanComment, NamesTheNeededFaultsAndTheirTimes) {
+TEST(PlanComment, names_the_needed_faults_and_their_times) {
     Shrunk shrunk{.plan = small_plan(), .failure = kLost, .tries = 50};
     shrunk.plan.faults = {fault_at(2_s, fault::Crash{"broker-1"})};
     shrunk.needed = {{.fault = 0, .earliest = 1500_ms, .latest = 2700_ms}};
@@ -120,7 +120,7 @@ TEST(PlanComment, NamesTheNeededFaultsAndTheirTimes) {
     EXPECT_NE(note.find("at 2s; it can start between 1.5s and 2.7s"), std::string::npos) << note;
 }
 
-TEST(PlanComment, GivesBackTheNote) {
+TEST(PlanComment, gives_back_the_note) {
     const std::string text = commented_plan(small_plan(), kLost, "One line.\n\nAnother.");
     EXPECT_EQ(note_in(comment_at_top(text)), "One line.\n\nAnother.\n");
 }

@@ -26,14 +26,14 @@ HuntResult result_with(std::string summary) {
             .parts = {{.command = "assize hunt", .shard = {1, 4}, .runs = 100, .has_ended = true}}};
 }
 
-TEST(HuntJson, GivesTheSameResultAgain) {
+TEST(HuntJson, gives_the_same_result_again) {
     const std::string text = to_hunt_json(result_with("a \"b\" \\ \x01"), "1f3c9aa");
     const auto read = read_hunt_json(text, "hunt.json");
     ASSERT_TRUE(read) << read.error();
     EXPECT_EQ(to_hunt_json(*read, "1f3c9aa"), text);
 }
 
-TEST(HuntJson, IsRefusedWithTheNameOfTheFile) {
+TEST(HuntJson, is_refused_with_the_name_of_the_file) {
     for (const char* text : {"", "{}", "[1]", R"({"schema":2})", R"({"schema":1,"seed":"x"})"}) {
         const auto read = read_hunt_json(text, "there/hunt.json");
         ASSERT_FALSE(read) << text;
@@ -41,7 +41,7 @@ TEST(HuntJson, IsRefusedWithTheNameOfTheFile) {
     }
 }
 
-TEST(JUnit, HasATestForEachProperty) {
+TEST(JUnit, has_a_test_for_each_property) {
     const std::string xml =
         to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa", "");
     EXPECT_NE(xml.find(R"(tests="4" failures="1" errors="0" skipped="0")"), std::string::npos);
@@ -49,13 +49,13 @@ TEST(JUnit, HasATestForEachProperty) {
     EXPECT_NE(xml.find(R"(<property name="seed" value="0x2a" />)"), std::string::npos);
 }
 
-TEST(JUnit, SkipsWhatHasNotFailedWhileTheHuntRuns) {
+TEST(JUnit, skips_what_has_not_failed_while_the_hunt_runs) {
     const std::string xml = to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa",
                                      "the hunt has not ended");
     EXPECT_NE(xml.find(R"(tests="5" failures="1" errors="1" skipped="3")"), std::string::npos);
 }
 
-TEST(JUnit, HasOnlyCharactersOfXml) {
+TEST(JUnit, has_only_characters_of_xml) {
     const auto message = [](std::string summary) {
         const std::string xml = to_junit(result_with(std::move(summary)), {}, "1f3c9aa", "");
         const std::size_t begin = xml.find("<failure message=\"") + 18;

@@ -14,21 +14,21 @@ namespace {
 
 using namespace sim::literals;
 
-RC_GTEST_PROP(Dangling, ChangesNothingInAValidPlan, ()) {
+RC_GTEST_PROP(Dangling, changes_nothing_in_a_valid_plan, ()) {
     const Plan plan = *arbitrary_plan();
     Plan same = plan;
     drop_dangling(same);
     RC_ASSERT(same == plan);
 }
 
-RC_GTEST_PROP(Parts, DisappearAllAtOnce, ()) {
+RC_GTEST_PROP(Parts, disappear_all_at_once, ()) {
     const Plan plan = *arbitrary_plan();
     for (const Parts& parts : all_parts()) {
         RC_ASSERT(parts.count(without(plan, parts, 0, parts.count(plan))) == 0u);
     }
 }
 
-TEST(Dangling, RemovesTheFaultsOfANodeThatIsGone) {
+TEST(Dangling, removes_the_faults_of_a_node_that_is_gone) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Crash{"broker-3"}), fault_at(2_s, fault::Crash{"broker-1"}),
                    fault_at(3_s, fault::Cut{.from = {"broker-1"}, .to = {"broker-2", "broker-3"}})};
@@ -39,7 +39,7 @@ TEST(Dangling, RemovesTheFaultsOfANodeThatIsGone) {
     EXPECT_EQ(plan.topics.front().replication_factor, 2);
 }
 
-TEST(Parts, OfAnEnsembleArePairsOfServersWithTheirFaults) {
+TEST(Parts, of_an_ensemble_are_pairs_of_servers_with_their_faults) {
     Plan plan = plan_with_zookeeper();
     plan.cluster.zookeepers = 5;
     plan.faults = {fault_at(1_s, fault::Crash{"zookeeper-4"}),
@@ -54,7 +54,7 @@ TEST(Parts, OfAnEnsembleArePairsOfServersWithTheirFaults) {
     EXPECT_EQ(servers.count(one), 0u);
 }
 
-TEST(Dangling, RemovesWhatUsedATopicThatIsGone) {
+TEST(Dangling, removes_what_used_a_topic_that_is_gone) {
     Plan plan = plan_with_pipeline();
     plan.faults = {fault_at(1_s, fault::Crash{"leader(totals-1)"}),
                    fault_at(2_s, fault::Crash{"coordinator(accounting)"})};
@@ -66,7 +66,7 @@ TEST(Dangling, RemovesWhatUsedATopicThatIsGone) {
 }
 
 // A plan with a fault shrinks to little more than that fault.
-TEST(ShrinkablePlan, ShrinksForRapidCheck) {
+TEST(ShrinkablePlan, shrinks_for_rapid_check) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Crash{"broker-3"}),
                    fault_at(2_s, fault::Pause{"broker-1"})};

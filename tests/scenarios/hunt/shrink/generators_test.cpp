@@ -45,7 +45,7 @@ Plan without_consumers(const Plan& plan, std::size_t begin, std::size_t end) {
     return without(plan, *std::ranges::find(all_parts(), "consumers", &Parts::name), begin, end);
 }
 
-TEST(Generators, KeepOnlyTheConsumersThatTheRejectedFaultNeeds) {
+TEST(Generators, keep_only_the_consumers_that_the_rejected_fault_needs) {
     const Plan plan = counterexample_of(rc::gen::arbitrary<Plan>(), has_no_faults);
     EXPECT_EQ(plan.faults.size(), 1u);
     EXPECT_EQ(count_records(plan), 0u);
@@ -54,7 +54,7 @@ TEST(Generators, KeepOnlyTheConsumersThatTheRejectedFaultNeeds) {
     }
 }
 
-TEST(Generators, ShrinkAPlanToTheFaultThatAPropertyRejects) {
+TEST(Generators, shrink_a_plan_to_the_fault_that_a_property_rejects) {
     const auto all_faults_need_consumers = [](const Plan& each) {
         return has_no_faults(without_consumers(each, 0, each.consumers.size()));
     };
@@ -64,7 +64,7 @@ TEST(Generators, ShrinkAPlanToTheFaultThatAPropertyRejects) {
     EXPECT_TRUE(plan.consumers.empty());
 }
 
-TEST(Generators, KeepTheGivenClusterWhileShrinking) {
+TEST(Generators, keep_the_given_cluster_while_shrinking) {
     const Scenario ours{.name = "ours",
                         .cluster = {.brokers = 5, .config = {{"num.replica.fetchers", "2"}}}};
     const Plan plan = counterexample_of(gen::plan(ours.cluster), has_no_faults);
@@ -73,7 +73,7 @@ TEST(Generators, KeepTheGivenClusterWhileShrinking) {
     EXPECT_TRUE(plan.cluster == plan_of(ours, 1).cluster);
 }
 
-TEST(Generators, ShrinkARuleOfBillionsOfRecordsToAShortList) {
+TEST(Generators, shrink_a_rule_of_billions_of_records_to_a_short_list) {
     const std::string text = R"(
         phases = { faults = "2d" }
         topic = [{ name = "orders" }]
@@ -91,7 +91,7 @@ TEST(Generators, ShrinkARuleOfBillionsOfRecordsToAShortList) {
     EXPECT_LT(count_records(plan), 11'000u);
 }
 
-TEST(Generators, ShrinkAPlanThatFindsAPlantedBug) {
+TEST(Generators, shrink_a_plan_that_finds_a_planted_bug) {
     Scenario ours = read_scenario(R"(
         cluster = { brokers = 3, controllers = 1 }
         phases = { faults = "3s" }
@@ -111,7 +111,7 @@ TEST(Generators, ShrinkAPlanThatFindsAPlantedBug) {
     EXPECT_EQ(plan.consumers.size(), 1u);
 }
 
-RC_GTEST_PROP(Generators, GiveValidPlansForAnyCluster, ()) {
+RC_GTEST_PROP(Generators, give_valid_plans_for_any_cluster, ()) {
     const ClusterScenario small{.brokers = *rc::gen::element(1, 2)};
     for (const ClusterScenario& cluster : {*gen::cluster(), small}) {
         const auto read = read_plan(to_toml(*gen::plan(cluster)), "");

@@ -36,7 +36,7 @@ Shrunk shrink_losing_plan(int workers, std::function<void(const Shrunk&)> on_pro
                   {.workers = workers, .on_progress = std::move(on_progress), .wall_seconds = 600});
 }
 
-TEST(Shrink, LeavesWhatTheFailureNeeds) {
+TEST(Shrink, leaves_what_the_failure_needs) {
     std::size_t steps = 0;
     const Shrunk shrunk = shrink_losing_plan(2, [&](const Shrunk&) { ++steps; });
     EXPECT_GT(steps, 5u);
@@ -55,7 +55,7 @@ TEST(Shrink, LeavesWhatTheFailureNeeds) {
     EXPECT_EQ(alone.tries, shrunk.tries);
 }
 
-TEST(Shrink, AFaultThatStaysButHitsNothingIsNoErrorOfTheShrunkPlan) {
+TEST(Shrink, a_fault_that_stays_but_hits_nothing_is_no_error_of_the_shrunk_plan) {
     Plan plan = small_plan();
     plan.faults = {fault_at(200_ms, fault::Pause{"consumer-1"}, 300_ms),
                    fault_at(1_s, fault::Message{.api = "CreateTopics"}, 1_s)};
@@ -73,7 +73,7 @@ TEST(Shrink, AFaultThatStaysButHitsNothingIsNoErrorOfTheShrunkPlan) {
     EXPECT_EQ(after.trace_hash, before.trace_hash);
 }
 
-TEST(Shrink, TriesOnlyPlansThatAreTheSameInAFile) {
+TEST(Shrink, tries_only_plans_that_are_the_same_in_a_file) {
     for (std::uint64_t seed = 1; seed <= 12; ++seed) {
         const Plan plan = draw_plan(seed, {.faults = kShortestFaultsOfSwarm});
         for (const Parts& parts : all_parts()) {
@@ -86,7 +86,7 @@ TEST(Shrink, TriesOnlyPlansThatAreTheSameInAFile) {
     }
 }
 
-TEST(Shrink, APlanWithTheDefaultsOfKafkaKeepsThemInAFile) {
+TEST(Shrink, a_plan_with_the_defaults_of_kafka_keeps_them_in_a_file) {
     Plan plan = small_plan();
     plan.consumers.front().config.erase("auto.offset.reset");
     const auto back = read_plan(to_toml(plan), "plan.toml");
@@ -94,7 +94,7 @@ TEST(Shrink, APlanWithTheDefaultsOfKafkaKeepsThemInAFile) {
     EXPECT_EQ(back->consumers.front().config.at("auto.offset.reset"), "latest");
 }
 
-TEST(Shrink, ReturnsTheOriginalPlanIfItIsInterruptedAtOnce) {
+TEST(Shrink, returns_the_original_plan_if_it_is_interrupted_at_once) {
     const Plan plan = losing_plan();
     const Shrunk shrunk =
         shrink(plan, {.property = "order.partition", .signature = "x", .summary = ""},

@@ -37,7 +37,7 @@ std::uint64_t setting(const char* name, std::uint64_t otherwise) {
     return value ? std::stoull(value) : otherwise;
 }
 
-RC_GTEST_PROP(Swarm, PlansCanBeWrittenAndReadAgain, (const Plan& plan)) {
+RC_GTEST_PROP(Swarm, plans_can_be_written_and_read_again, (const Plan& plan)) {
     const std::string text = to_toml(plan);
     auto back = read_plan(text, "plan.toml");
     if (!back) RC_FAIL(to_string(back.error()) + text);
@@ -45,12 +45,12 @@ RC_GTEST_PROP(Swarm, PlansCanBeWrittenAndReadAgain, (const Plan& plan)) {
     if (*back != plan) RC_FAIL(text + "\n--- came back as\n" + to_toml(*back));
 }
 
-TEST(Swarm, DrawsAnotherPlanForEachSeed) {
+TEST(Swarm, draws_another_plan_for_each_seed) {
     EXPECT_EQ(draw_plan(1), draw_plan(1));
     EXPECT_NE(to_toml(draw_plan(1)), to_toml(draw_plan(2)));
 }
 
-TEST(Swarm, UsesAFeatureInTheGivenShareOfItsRuns) {
+TEST(Swarm, uses_a_feature_in_the_given_share_of_its_runs) {
     const FeatureChances chances{{"transactions", sim::Chance::always()},
                                  {"old_protocols", sim::Chance::never()},
                                  {"bad_disks", sim::Chance::percent(50)}};
@@ -64,7 +64,7 @@ TEST(Swarm, UsesAFeatureInTheGivenShareOfItsRuns) {
     EXPECT_NEAR(bad_disks, 50, 15);
 }
 
-TEST(Swarm, UsesZooKeeperInAFifthOfItsRunsAndLeavesTheOthersAlone) {
+TEST(Swarm, uses_zookeeper_in_a_fifth_of_its_runs_and_leaves_the_others_alone) {
     int with_zookeeper = 0;
     for (std::uint64_t seed = 1; seed <= 200; ++seed) {
         const Scenario scenario = draw_swarm(seed);
@@ -75,7 +75,7 @@ TEST(Swarm, UsesZooKeeperInAFifthOfItsRunsAndLeavesTheOthersAlone) {
     EXPECT_NEAR(with_zookeeper, 40, 15);
 }
 
-TEST(Swarm, UsesSecurityInATenthOfItsRunsAndLeavesTheOthersAlone) {
+TEST(Swarm, uses_security_in_a_tenth_of_its_runs_and_leaves_the_others_alone) {
     int secured = 0;
     for (std::uint64_t seed = 1; seed <= 400; ++seed) {
         const Scenario scenario = draw_swarm(seed);
@@ -92,7 +92,7 @@ FeatureChances always(std::initializer_list<std::string> names) {
     return chances;
 }
 
-TEST(Swarm, DrawsTheSameClientsWithAndWithoutATopicThatIsCreatedAgain) {
+TEST(Swarm, draws_the_same_clients_with_and_without_a_topic_that_is_created_again) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         const Scenario with = draw_swarm(seed, {.features = always({"recreation"})});
         const Scenario without =
@@ -108,7 +108,7 @@ TEST(Swarm, DrawsTheSameClientsWithAndWithoutATopicThatIsCreatedAgain) {
 }
 
 // Lasting faults choose among the APIs of the run, to which the topic adds two.
-TEST(Swarm, DrawsTheSameShortRandomFaultsWithAndWithoutATopicThatIsCreatedAgain) {
+TEST(Swarm, draws_the_same_short_random_faults_with_and_without_a_topic_that_is_created_again) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         const auto random_faults = [seed](sim::Chance recreation) {
             const FeatureChances chances{{"recreation", recreation},
@@ -119,7 +119,7 @@ TEST(Swarm, DrawsTheSameShortRandomFaultsWithAndWithoutATopicThatIsCreatedAgain)
     }
 }
 
-TEST(Swarm, DrawsPlansInWhichFeaturesMeetAndThatAFileCanHold) {
+TEST(Swarm, draws_plans_in_which_features_meet_and_that_a_file_can_hold) {
     const FeatureChances chances = always({"transactions", "pipeline", "groups", "compaction",
                                            "retention", "recreation", "small_limits"});
     std::set<std::string> seen;
@@ -141,7 +141,7 @@ TEST(Swarm, DrawsPlansInWhichFeaturesMeetAndThatAFileCanHold) {
     EXPECT_EQ(seen, (std::set<std::string>{"classic", "consumer", "epoch", "tombstone"}));
 }
 
-TEST(Swarm, DrawsMessageFaultsOnlyForTheProtocolsOfTheRun) {
+TEST(Swarm, draws_message_faults_only_for_the_protocols_of_the_run) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
         const Scenario scenario = draw_swarm(seed);
         const std::vector<std::string> apis = format::apis_of(scenario);
@@ -154,7 +154,7 @@ TEST(Swarm, DrawsMessageFaultsOnlyForTheProtocolsOfTheRun) {
     }
 }
 
-TEST(Swarm, DrawsSecurePlansThatAFileCanHold) {
+TEST(Swarm, draws_secure_plans_that_a_file_can_hold) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const Plan plan = draw_plan(seed, {.features = {{"security", sim::Chance::always()}}});
         const auto back = read_plan(to_toml(plan), "plan.toml");
@@ -163,7 +163,7 @@ TEST(Swarm, DrawsSecurePlansThatAFileCanHold) {
     }
 }
 
-TEST(Swarm, DrawsRareSettingsAndFaultsThatAFileCanHold) {
+TEST(Swarm, draws_rare_settings_and_faults_that_a_file_can_hold) {
     const FeatureChances chances{
         {"rare_settings", sim::Chance::always()},  {"rare_faults", sim::Chance::always()},
         {"lasting_faults", sim::Chance::always()}, {"defaults", sim::Chance::always()},
@@ -180,7 +180,7 @@ TEST(Swarm, DrawsRareSettingsAndFaultsThatAFileCanHold) {
     }
 }
 
-TEST(Swarm, ShortensTheWaitOfFollowersExactlyIfTheyWaitForMoreBytes) {
+TEST(Swarm, shortens_the_wait_of_followers_exactly_if_they_wait_for_more_bytes) {
     int shortened = 0;
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const auto config =
@@ -193,7 +193,7 @@ TEST(Swarm, ShortensTheWaitOfFollowersExactlyIfTheyWaitForMoreBytes) {
     EXPECT_GT(shortened, 0);
 }
 
-TEST(Swarm, KeepsItsPromisesWithABrokerZero) {
+TEST(Swarm, keeps_its_promises_with_a_broker_zero) {
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const Plan plan = draw_plan(seed, {.faults = sim::Duration::seconds(5),
                                            .zookeepers = seed % 2 == 0 ? 3 : 0,
@@ -209,14 +209,14 @@ TEST(Swarm, KeepsItsPromisesWithABrokerZero) {
     }
 }
 
-TEST(Swarm, HasTheModeThatItsPlantedBugNeeds) {
+TEST(Swarm, has_the_mode_that_its_planted_bug_needs) {
     for (std::uint64_t seed = 1; seed <= 20; ++seed) {
         EXPECT_GT(draw_swarm(seed, {.bug = kZooKeeperBugs.front()}).cluster.zookeepers, 0);
         EXPECT_EQ(draw_swarm(seed, {.bug = kHistoricalBugs.back()}).cluster.zookeepers, 0);
     }
 }
 
-TEST(Swarm, HasFaultsInTheSecondHalfOfItsTwentySeconds) {
+TEST(Swarm, has_faults_in_the_second_half_of_its_twenty_seconds) {
     int late = 0;
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
         const Plan plan = draw_plan(seed);
@@ -244,13 +244,13 @@ topic = "orders"
 rate = 10
 )";
 
-TEST(HuntOfAScenario, DrawsOnlyItsRandomPartsIfItHasNoBounds) {
+TEST(HuntOfAScenario, draws_only_its_random_parts_if_it_has_no_bounds) {
     const Scenario scenario = read(kTopicAndProducer);
     EXPECT_TRUE(draw_settings(scenario, 1).empty());
     EXPECT_EQ(draw_plan(scenario, 1), plan_of(scenario, 1));
 }
 
-TEST(HuntOfAScenario, DrawsFaultsAndSettingsWithinItsBounds) {
+TEST(HuntOfAScenario, draws_faults_and_settings_within_its_bounds) {
     const std::string text = std::string(kTopicAndProducer) + R"(
 [hunt]
 faults = ["crash", "pause"]
@@ -285,7 +285,7 @@ std::string describe(std::uint64_t seed, const Plan& plan, const Outcome& outcom
     return text;
 }
 
-TEST(Swarm, TheUnmodifiedModelKeepsItsPromises) {
+TEST(Swarm, the_unmodified_model_keeps_its_promises) {
     const std::uint64_t first = setting("ASSIZE_SEED", 1);
     const std::uint64_t count = setting("ASSIZE_SEEDS", kPlansToRun);
     const bool verbose = std::getenv("ASSIZE_SEEDS") != nullptr;
@@ -324,11 +324,11 @@ std::string_view cause_of(model::PlantedBug bug) {
     }
 }
 
-TEST_P(HistoricalBug, IsFoundByTheSwarm) {
+TEST_P(HistoricalBug, is_found_by_the_swarm) {
     EXPECT_TRUE(find_planted(GetParam(), 1));
 }
 
-TEST_P(HistoricalBug, HasItsCauseInEachWitnessOfItsPlanInTheMuseum) {
+TEST_P(HistoricalBug, has_its_cause_in_each_witness_of_its_plan_in_the_museum) {
     const std::string path = fmt::format("{}/{}.toml", ASSIZE_MUSEUM, to_string(GetParam()));
     const auto text = read_whole_file(path);
     ASSERT_TRUE(text) << text.error();
@@ -352,7 +352,7 @@ INSTANTIATE_TEST_SUITE_P(Each, HistoricalBug, ::testing::ValuesIn(kHistoricalBug
 
 class BugWithZooKeeper : public ::testing::TestWithParam<model::PlantedBug> {};
 
-TEST_P(BugWithZooKeeper, IsFoundByTheSwarmAndShrunkToAtMostSixFaults) {
+TEST_P(BugWithZooKeeper, is_found_by_the_swarm_and_shrunk_to_at_most_six_faults) {
     const auto found = find_planted(GetParam(), 1);
     ASSERT_TRUE(found);
     EXPECT_LE(shrink(found->plan, found->failure, {.workers = 1}).plan.faults.size(), 6u);
@@ -363,14 +363,14 @@ INSTANTIATE_TEST_SUITE_P(Each, BugWithZooKeeper, ::testing::ValuesIn(kZooKeeperB
 
 class BugOfSecurity : public ::testing::TestWithParam<model::PlantedBug> {};
 
-TEST_P(BugOfSecurity, IsFoundByTheDefaultSwarm) {
+TEST_P(BugOfSecurity, is_found_by_the_default_swarm) {
     EXPECT_TRUE(find_planted(GetParam(), 1));
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, BugOfSecurity, ::testing::ValuesIn(kSecurityBugs),
                          [](const auto& each) { return std::string(to_string(each.param)); });
 
-TEST(BugOfTheAuthorizer, IsShrunkToTheAclsThatItNeeds) {
+TEST(BugOfTheAuthorizer, is_shrunk_to_the_acls_that_it_needs) {
     const auto found = find_planted(model::PlantedBug::kPrefixScanStopsEarly, 1);
     ASSERT_TRUE(found);
     const Plan small = shrink(found->plan, found->failure, {.workers = 1}).plan;

@@ -37,7 +37,7 @@ std::optional<sim::Instant> first_difference(const reports::EventLog& one,
     return std::nullopt;
 }
 
-TEST(AFutureOfARun, IsTheSameRunUntilItBegins) {
+TEST(AFutureOfARun, is_the_same_run_until_it_begins) {
     const sim::Instant from = sim::Instant::origin() + 4_s;
     const reports::EventLog usual = log_of(small_plan());
     const reports::EventLog future = log_of(with_future(small_plan(), from, 1));
@@ -48,7 +48,7 @@ TEST(AFutureOfARun, IsTheSameRunUntilItBegins) {
     EXPECT_TRUE(first_difference(future, log_of(with_future(small_plan(), from, 2))));
 }
 
-TEST(APlanWithoutAFault, IsTheSameRunUntilThatFaultWouldBegin) {
+TEST(APlanWithoutAFault, is_the_same_run_until_that_fault_would_begin) {
     Plan plan = small_plan();
     plan.faults = {fault_at(1_s, fault::Crash{"broker-1"}),
                    fault_at(2_s, fault::Crash{"broker-2"})};
@@ -72,7 +72,7 @@ Explanation::Step step(int failed_before, int failed_after) {
     return {.before = likelihood(failed_before), .after = likelihood(failed_after)};
 }
 
-TEST(ThePointOfNoReturn, IsTheStepAfterWhichAllFuturesFail) {
+TEST(ThePointOfNoReturn, is_the_step_after_which_all_futures_fail) {
     EXPECT_EQ((Explanation{.steps = {step(0, 1), step(1, 4), step(4, 4)}}).point_of_no_return(),
               1u);
     EXPECT_EQ((Explanation{.steps = {step(0, 4), step(3, 4)}}).point_of_no_return(), 1u);
@@ -93,7 +93,7 @@ Plan plan_that_loses() {
     return plan;
 }
 
-TEST(AnExplanation, NamesTheNeededFaultsAndTheShareOfFuturesThatFail) {
+TEST(AnExplanation, names_the_needed_faults_and_the_share_of_futures_that_fail) {
     const ExplainOptions options{.judged = Judged::kAll, .futures = 2};
     const std::vector<sim::Instant> late{sim::Instant::origin() + 3600_s};
     const auto why = explain(plan_that_loses(), "durability.acked-survives", late, options);
@@ -107,7 +107,7 @@ TEST(AnExplanation, NamesTheNeededFaultsAndTheShareOfFuturesThatFail) {
     EXPECT_TRUE(why->steps.front().after.is_certain()) << "nothing random follows the end";
 }
 
-TEST(AnExplanation, IsNoneForAPropertyThatDoesNotBreak) {
+TEST(AnExplanation, is_none_for_a_property_that_does_not_break) {
     EXPECT_FALSE(explain(small_plan(), "durability.acked-survives", {}, {.judged = Judged::kAll}));
 }
 

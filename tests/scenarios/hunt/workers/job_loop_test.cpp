@@ -28,7 +28,7 @@ void expect_same_when_forked(const std::vector<Plan>& plans) {
     }
 }
 
-TEST(ForkedRun, WithOtherFaultsHasTheTraceOfARunFromTheBeginning) {
+TEST(ForkedRun, with_other_faults_has_the_trace_of_a_run_from_the_beginning) {
     std::vector<Plan> plans;
     for (std::uint64_t seed = 1; seed <= 10; ++seed) {
         Plan plan = draw_plan(seed);
@@ -42,7 +42,7 @@ TEST(ForkedRun, WithOtherFaultsHasTheTraceOfARunFromTheBeginning) {
     expect_same_when_forked(plans);
 }
 
-TEST(ForkedRun, WithAnotherFutureHasTheTraceOfARunFromTheBeginning) {
+TEST(ForkedRun, with_another_future_has_the_trace_of_a_run_from_the_beginning) {
     std::vector<Plan> plans;
     for (const sim::Duration at : {0_ms, 3333_ms, 1000_s}) {  // The last is after the end.
         for (std::uint64_t seed = 1; seed <= 3; ++seed) {
@@ -54,7 +54,7 @@ TEST(ForkedRun, WithAnotherFutureHasTheTraceOfARunFromTheBeginning) {
     expect_same_when_forked(plans);
 }
 
-TEST(ForkedRun, CannotGetFaultsThatChangeTheWarmUp) {
+TEST(ForkedRun, cannot_get_faults_that_change_the_warm_up) {
     const fault::Message response{.api = "Produce", .side = fault::Message::Side::kResponse};
     for (const FaultAction& action :
          {FaultAction(response), FaultAction(fault::AddPartitions{"orders", 5})}) {

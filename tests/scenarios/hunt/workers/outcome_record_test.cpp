@@ -20,7 +20,7 @@ Outcome violated() {
             .stats = {.events = 7, .virtual_time = sim::Duration::seconds(3), .wall_ns = 9}};
 }
 
-TEST(OutcomeRecord, GivesTheSameOutcomeAgain) {
+TEST(OutcomeRecord, gives_the_same_outcome_again) {
     const auto read = read_record(to_record(violated()));
     ASSERT_TRUE(read);
     EXPECT_EQ(read->ending, violated().ending);
@@ -32,14 +32,14 @@ TEST(OutcomeRecord, GivesTheSameOutcomeAgain) {
     EXPECT_EQ(read->stats.wall_ns, 9);
 }
 
-TEST(OutcomeRecord, IsRefusedIfItWasCutShort) {
+TEST(OutcomeRecord, is_refused_if_it_was_cut_short) {
     const std::string record = to_record(violated());
     for (std::size_t size = 0; size < record.size(); ++size) {
         EXPECT_FALSE(read_record(record.substr(0, size))) << size;
     }
 }
 
-TEST(CrashFailure, IsOfOneKindIfOnlyNumbersAndContextDiffer) {
+TEST(CrashFailure, is_of_one_kind_if_only_numbers_and_context_differ) {
     const Failure one = crash_failure("broken at log.cpp:41; event #7 of broker-1\nframe 1");
     const Failure other = crash_failure("broken at log.cpp:52; event #9 of broker-3\nframe 2");
     EXPECT_EQ(one.signature, other.signature);

@@ -91,7 +91,7 @@ std::set<pid_t> children() {
     return {std::istream_iterator<pid_t>(file), std::istream_iterator<pid_t>()};
 }
 
-TEST(Workers, RunAPlanAsThisProcessDoes) {
+TEST(Workers, run_a_plan_as_this_process_does) {
     const Plan plan = small_plan();
     Workers workers({}, [&](std::uint64_t) { return plan; });
     workers.give(7);
@@ -102,7 +102,7 @@ TEST(Workers, RunAPlanAsThisProcessDoes) {
     EXPECT_EQ(done->outcome.trace_hash, attempt(plan).trace_hash);
 }
 
-TEST(Workers, AttributeACrashToItsJobAndGoOn) {
+TEST(Workers, attribute_a_crash_to_its_job_and_go_on) {
     const std::map<std::uint64_t, std::string> messages{
         {kAbort, "something is wrong"},
         {kInvariant, "invariant violated: offsets grow"},
@@ -126,7 +126,7 @@ TEST(Workers, AttributeACrashToItsJobAndGoOn) {
     }
 }
 
-TEST(Workers, ReportAFailedAssertionOfACheckerAsAnInternalError) {
+TEST(Workers, report_a_failed_assertion_of_a_checker_as_an_internal_error) {
     const auto outcomes = outcomes_of({kAssertion, 200}, {.count = 1});
     const Outcome& outcome = outcomes.at(kAssertion);
     EXPECT_EQ(exit_code_of(outcome.ending), ExitCode::kInternal);
@@ -138,20 +138,20 @@ TEST(Workers, ReportAFailedAssertionOfACheckerAsAnInternalError) {
     EXPECT_EQ(outcomes.at(200).ending, Ending::kNoVerdict);
 }
 
-TEST(Workers, StopAnEndlessLoopAtTheLimit) {
+TEST(Workers, stop_an_endless_loop_at_the_limit) {
     const auto outcomes = outcomes_of({1, kLoop, 2, 3}, {.count = 2, .wall_seconds = 1});
     EXPECT_EQ(outcomes.at(kLoop).ending, Ending::kOverLimit);
     EXPECT_EQ(outcomes.at(kLoop).why, "it ran for 1 s of real time");
     EXPECT_EQ(outcomes.at(3).ending, Ending::kNoVerdict);
 }
 
-TEST(Workers, StopARunThatExceedsItsLimitOfEvents) {
+TEST(Workers, stop_a_run_that_exceeds_its_limit_of_events) {
     Workers workers({.limits = {.max_events = 1000}}, [](std::uint64_t) { return small_plan(); });
     workers.give(1);
     EXPECT_EQ(workers.take()->outcome.ending, Ending::kOverLimit);
 }
 
-TEST(Workers, RunAJobAgainWhoseProcessWasKilled) {
+TEST(Workers, run_a_job_again_whose_process_was_killed) {
     Workers workers({.count = 2}, [](std::uint64_t) { return small_plan(); });
     workers.give(1);
     workers.give(2);
@@ -164,19 +164,19 @@ TEST(Workers, RunAJobAgainWhoseProcessWasKilled) {
     EXPECT_EQ(done, (std::set<std::uint64_t>{1, 2}));
 }
 
-TEST(Workers, GiveUpAJobWhoseProcessIsKilledEachTime) {
+TEST(Workers, give_up_a_job_whose_process_is_killed_each_time) {
     const Outcome outcome = outcomes_of({kKilled}, {}).at(kKilled);
     EXPECT_EQ(outcome.ending, Ending::kOverLimit);
     EXPECT_EQ(outcome.why, "its process was killed 5 times");
 }
 
-TEST(Workers, AnswerAnInterruptWhileARunGoesOn) {
+TEST(Workers, answer_an_interrupt_while_a_run_goes_on) {
     Workers workers({}, plan_of_job);
     workers.give(kLoop);
     EXPECT_FALSE(workers.take([] { return true; }));
 }
 
-TEST(Workers, LeaveNoProcessAndNoDescriptor) {
+TEST(Workers, leave_no_process_and_no_descriptor) {
     const auto before = open_descriptors();
     outcomes_of({1, 2, 3, kAbort, kThrow, 200}, {.count = 3});
     {
@@ -187,7 +187,7 @@ TEST(Workers, LeaveNoProcessAndNoDescriptor) {
     EXPECT_EQ(children(), std::set<pid_t>());
 }
 
-TEST(Workers, EndWithTheirParent) {
+TEST(Workers, end_with_their_parent) {
     prctl(PR_SET_CHILD_SUBREAPER, 1);  // The workers of a child that is gone become ours.
     const pid_t parent = fork();
     if (parent == 0) {

@@ -97,7 +97,7 @@ Distribution release(std::string version) {
         .version = std::move(version), .java = {}, .java_version = {}, .jars = {}, .derived = {}};
 }
 
-TEST(KafkaChoice, IsAVersionWithThreeNumbersOrElseAFolder) {
+TEST(KafkaChoice, is_a_version_with_three_numbers_or_else_a_folder) {
     EXPECT_EQ(parse_kafka_choice("kafka:4.4.0"), KafkaChoice{.version = "4.4.0"});
     EXPECT_EQ(parse_kafka_choice("kafka:4.5.0-rc1"), KafkaChoice{.version = "4.5.0-rc1"});
     EXPECT_EQ(parse_kafka_choice("kafka:4.4.0/libs"), KafkaChoice{.folder = "4.4.0/libs"});
@@ -107,7 +107,7 @@ TEST(KafkaChoice, IsAVersionWithThreeNumbersOrElseAFolder) {
     }
 }
 
-TEST_F(NodesWithFakeJava, ADistributionHasTheVersionOfItsBrokerJar) {
+TEST_F(NodesWithFakeJava, a_distribution_has_the_version_of_its_broker_jar) {
     for (const char* folder : {"kafka", "kafka/libs"}) {
         const Distribution found =
             find_distribution({.folder = root_ / folder}, one_node()).value();
@@ -117,7 +117,7 @@ TEST_F(NodesWithFakeJava, ADistributionHasTheVersionOfItsBrokerJar) {
     }
 }
 
-TEST_F(NodesWithFakeJava, TheVersionOfJavaIsFoundAmongOtherLines) {
+TEST_F(NodesWithFakeJava, the_version_of_java_is_found_among_other_lines) {
     set("JAVA_TOOL_OPTIONS", "-XX:+Invalid");
     add_program("java", R"(#!/bin/sh
 [ -z "$JAVA_TOOL_OPTIONS" ] || exit 1
@@ -133,7 +133,7 @@ echo "java 21.0.2 2024-01-16 LTS"
     }
 }
 
-TEST_F(NodesWithFakeJava, AnErrorNamesThePartThatIsMissing) {
+TEST_F(NodesWithFakeJava, an_error_names_the_part_that_is_missing) {
     const KafkaChoice version{.version = "4.4.0"};
     EXPECT_TRUE(mentions(error_of({.folder = root_ / "none"}), "no kafka_2.13-VERSION.jar"));
     EXPECT_TRUE(mentions(error_of(version, ClusterConfig::with_zookeeper(1, 1)), "kafka:3.9.2"));
@@ -152,7 +152,7 @@ TEST_F(NodesWithFakeJava, AnErrorNamesThePartThatIsMissing) {
     EXPECT_TRUE(mentions(error_of(version), "Java is missing"));
 }
 
-TEST_F(NodesWithFakeJava, OnlyACompleteDownloadIsKeptAndItNeedsMavenOnlyOnce) {
+TEST_F(NodesWithFakeJava, only_a_complete_download_is_kept_and_it_needs_maven_only_once) {
     add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.0.jar; exit 1\n");
     EXPECT_NE(error_of({.version = "4.4.0"}), "");
     EXPECT_NE(error_of({.version = "4.4.0"}), "");
@@ -163,7 +163,7 @@ TEST_F(NodesWithFakeJava, OnlyACompleteDownloadIsKeptAndItNeedsMavenOnlyOnce) {
     EXPECT_EQ(error_of({.version = "4.4.0"}), "");
 }
 
-TEST(RealAddresses, TwoRunsShareNoPortAndEachPairOfNodesHasItsOwnAddress) {
+TEST(RealAddresses, two_runs_share_no_port_and_each_pair_of_nodes_has_its_own_address) {
     const ClusterConfig cluster = ClusterConfig::with_zookeeper(1, 2);
     const Addresses first = Addresses::reserve(cluster).value();
     const Addresses second = Addresses::reserve(cluster).value();
@@ -178,7 +178,7 @@ TEST(RealAddresses, TwoRunsShareNoPortAndEachPairOfNodesHasItsOwnAddress) {
             .starts_with("127.1.2.1 broker-1\n127.2.0.2 zookeeper-1\n127.1.2.3 zookeeper-2\n"));
 }
 
-TEST(RealSettings, ANodeHasThoseOfTheClusterOverriddenByItsOwn) {
+TEST(RealSettings, a_node_has_those_of_the_cluster_overridden_by_its_own) {
     ClusterConfig cluster = ClusterConfig::combined(2);
     cluster.settings = {{"min.insync.replicas", "2"}, {"num.io.threads", "9"}};
     cluster.nodes[1].settings = {
@@ -196,7 +196,7 @@ TEST(RealSettings, ANodeHasThoseOfTheClusterOverriddenByItsOwn) {
               fmt::format("1@broker-1:{0},2@broker-2:{0}", addresses.port(Service::kController)));
 }
 
-TEST(RealSettings, APlanCannotAimANodeAtAnotherClusterFolderOrClass) {
+TEST(RealSettings, a_plan_cannot_aim_a_node_at_another_cluster_folder_or_class) {
     for (ClusterConfig cluster :
          {ClusterConfig::separate(1, 1), ClusterConfig::with_zookeeper(1, 1)}) {
         cluster.settings = {{"listeners", "PLAINTEXT://foreign:9092"},
@@ -227,12 +227,12 @@ TEST(RealSettings, APlanCannotAimANodeAtAnotherClusterFolderOrClass) {
     }
 }
 
-TEST(RealSettings, AValueCannotBeginAnotherLine) {
+TEST(RealSettings, a_value_cannot_begin_another_line) {
     EXPECT_EQ(properties_text({{"a", "x\nlog.dirs=/\\"}, {"b=", " y"}}),
               "a=x\\u000alog.dirs=/\\\\\nb\\==\\ y\n");
 }
 
-TEST(RealSettings, FeaturesAreThoseOfTheModelAsFarAsTheReleaseHasThem) {
+TEST(RealSettings, features_are_those_of_the_model_as_far_as_the_release_has_them) {
     ClusterConfig cluster = ClusterConfig::combined(1);
     cluster.features = {{"transaction.version", 0}};
     EXPECT_EQ(fmt::to_string(fmt::join(feature_arguments(cluster, release("4.4.0")), " ")),
@@ -241,7 +241,7 @@ TEST(RealSettings, FeaturesAreThoseOfTheModelAsFarAsTheReleaseHasThem) {
     EXPECT_TRUE(feature_arguments(ClusterConfig::combined(1), release("3.9.2")).empty());
 }
 
-TEST_F(NodesWithFakeJava, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {
+TEST_F(NodesWithFakeJava, a_node_follows_signals_and_its_log_goes_on_after_a_restart) {
     set("JAVA_TOOL_OPTIONS", "-Dcom.sun.management.jmxremote.port=9999");
     const auto nodes = prepare(one_node()).value();
     NodeProcess& node = nodes->node("broker-1");
@@ -262,7 +262,7 @@ TEST_F(NodesWithFakeJava, ANodeFollowsSignalsAndItsLogGoesOnAfterARestart) {
                                              first, second));
 }
 
-TEST_F(NodesWithFakeJava, DataSurvivesACrashAndAWipeGivesAFormattedDiskWithANewId) {
+TEST_F(NodesWithFakeJava, data_survives_a_crash_and_a_wipe_gives_a_formatted_disk_with_a_new_id) {
     const auto nodes = prepare(one_node()).value();
     NodeProcess& node = nodes->node("broker-1");
     const fs::path logs = root_ / "run/data/broker-1/logs-1";
@@ -282,7 +282,7 @@ TEST_F(NodesWithFakeJava, DataSurvivesACrashAndAWipeGivesAFormattedDiskWithANewI
     EXPECT_NE(text_of(logs / "meta.properties"), ids);
 }
 
-TEST_F(NodesWithFakeJava, TheEndLeavesLogsAndSettingsButNoDataAndNoPausedProcess) {
+TEST_F(NodesWithFakeJava, the_end_leaves_logs_and_settings_but_no_data_and_no_paused_process) {
     auto nodes = prepare(one_node()).value();
     const pid_t process = start(nodes->node("broker-1"));
     nodes->node("broker-1").pause();
@@ -293,7 +293,7 @@ TEST_F(NodesWithFakeJava, TheEndLeavesLogsAndSettingsButNoDataAndNoPausedProcess
     EXPECT_TRUE(mentions(text_of("run/broker-1.properties"), "node.id=1\n"));
 }
 
-TEST_F(NodesWithFakeJava, ALaterRunStartsNoJavaToPrepareItsNodes) {
+TEST_F(NodesWithFakeJava, a_later_run_starts_no_java_to_prepare_its_nodes) {
     ClusterConfig cluster = ClusterConfig::separate(2, 1);
     EXPECT_TRUE(prepare(cluster));
     fs::remove(root_ / "calls");

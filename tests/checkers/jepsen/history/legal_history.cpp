@@ -1,4 +1,4 @@
-#include "tests/checkers/history/legal_history.h"
+#include "tests/checkers/jepsen/history/legal_history.h"
 
 #include <fmt/format.h>
 

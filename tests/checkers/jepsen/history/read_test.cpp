@@ -8,7 +8,7 @@
 #include <sstream>
 #include <string>
 
-#include "tests/checkers/history/legal_history.h"
+#include "tests/checkers/jepsen/history/legal_history.h"
 
 namespace assize::checkers {
 namespace {

@@ -1,6 +1,6 @@
 # Scenarios like the first ones of a user: Kafka's default timeouts, and everyday faults.
 assize_test(scenarios_grid_test LABEL scenarios SOURCES grid_test.cpp DEPENDS assize::scenarios
-            SLOW "*/Grid.*_kraft")
+            SLOW "*/Grid.*_zookeeper" "*/Grid.*/cut_*" "*/Grid.*/disk_*")
 assize_script_test(ordinary_use SCRIPT ordinary_use_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
 

@@ -144,8 +144,9 @@ private:
         text_ += line.erase(line.find_last_not_of(' ') + 1) + '\n';
     }
 
-    /// Returns true if the code starts on the same line as its label. A command always does,
-    /// because indenting each of its lines would change its quoted arguments.
+    /// Returns true if a code block starts on the same line as its label. A command always starts
+    /// there, even if it has several lines. Below the label, each line would be indented, and the
+    /// added spaces would change the command's quoted arguments.
     static bool follows_label(const Document::Block& block) {
         return block.text.starts_with("assize ") || block.text.find('\n') == std::string::npos;
     }

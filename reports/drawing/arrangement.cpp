@@ -155,8 +155,8 @@ void Arrangement::take_arrows() {
     }
 }
 
-// Returns an existing wire that looks the same as `arrow`, or null. The search can stop early
-// because arrows are sorted by the row in which they end.
+// Returns an existing wire that looks the same as `arrow`, or null. Arrows are sorted by the row in
+// which they end, so the search stops at the first wire that ends in another row.
 Arrangement::Wire* Arrangement::wire_like(const Timeline::Arrow& arrow) {
     for (auto wire = wires_.rbegin(); wire != wires_.rend(); ++wire) {
         if (wire->arrow->to_row != arrow.to_row) return nullptr;

@@ -56,7 +56,8 @@ public:
     /// Returns the slot in which slanted arrows touch the lane in this row. If the lane has a flag
     /// in the row, this is the flag's slot.
     std::int32_t slot_of(std::size_t row, std::size_t lane) const;
-    /// Returns how far the elements in this slot extend to each side of the lane.
+    /// Returns the width that this slot occupies on each side of the lane. If the slot has a flag,
+    /// this is half of the flag's width.
     std::int32_t reach(std::size_t row, std::size_t lane, std::int32_t slot) const;
 
 private:

@@ -105,10 +105,14 @@ struct CauseSources {
     }
 };
 
-// Returns the events that should get a node, most important first. The witness events come first.
-// They are followed by these groups, each with its latest event first: faults and their effects,
-// messages that led to witness events, decisions shown in the timeline, and messages that led to
-// those decisions. Faults that are known to be unnecessary come last.
+// Returns the events that should get a node, in this order of importance:
+//   1. The witness events, and the faults that are known to be needed for the violation.
+//   2. Faults and their effects.
+//   3. The messages that led to witness events.
+//   4. The decisions that the timeline shows.
+//   5. The messages that led to these decisions.
+//   6. The faults that are known to be unnecessary.
+// Among equally important events, the latest event comes first.
 std::vector<std::size_t> ranked_events(const CauseSources& sources,
                                        const checkers::Verdict& verdict) {
     const EventLog& log = sources.log;
@@ -135,8 +139,8 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
         if (sources.is_needed_fault(i)) raise(i, 0);
         if (log.is<model::FaultBegan>(i) && in_past[i]) raise(i, rank_of_fault(i));
     }
-    // A fault can matter by preventing events, so it counts even if no happens-before path leads
-    // from the fault to the witness.
+    // A fault can contribute to a violation by preventing events. In that case, no happens-before
+    // path leads from the fault to the witness. So we also add each fault that has a known effect.
     for (const FaultEffect& effect : sources.effects) {
         if (effect.verb.empty()) continue;
         raise(effect.fault, rank_of_fault(effect.fault));
@@ -158,8 +162,8 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
     return ranked;
 }
 
-// Sets the parents of each node to the transitive reduction of `edges`. `shown` holds the event
-// index of each node.
+// Sets the parents of each node. An edge is left out if a path through other nodes already implies
+// it (a transitive reduction). `shown` holds the event index of each node.
 void connect_nodes(CauseGraph& graph, const std::vector<std::size_t>& shown,
                    const HappensBefore& edges) {
     // past[i] holds the nodes that happen before event i, and the node of event i itself.

@@ -42,10 +42,11 @@ struct CauseGraph {
 };
 
 /// Returns the graph for the main violated guarantee of the verdict. Returns std::nullopt if no
-/// such guarantee exists, or if the log contains none of its witness events. Every fault in the
-/// graph has an arrow. `needed_faults` is RunSummary::needed_faults. A needed fault that starts
-/// before the violation always gets a node. If no effect of such a fault is known, its arrow points
-/// to the violation.
+/// guarantee is violated, or if the log contains no event of the witness.
+///
+/// `needed_faults` lists the faults that are necessary for the violation (see RunSummary). A needed
+/// fault always gets a node if it starts before the violation. Every fault in the graph has an
+/// arrow. If a needed fault has no known effect, the arrow points to the violation.
 std::optional<CauseGraph> make_cause_graph(
     const EventLog& log, const checkers::Verdict& verdict,
     const std::optional<std::vector<std::int64_t>>& needed_faults = std::nullopt);

@@ -17,8 +17,8 @@ namespace assize::reports {
 
 namespace {
 
-// Returns the length of the text that Graphviz would treat as an XML entity, not counting the
-// ampersand at `at`. Returns 0 if the text does not look like an entity.
+// Checks whether the ampersand at `at` starts text that looks like an XML entity to Graphviz.
+// Returns the length of the entity without the ampersand, or 0 if there is no entity.
 std::size_t entity_length(std::string_view text, std::size_t at) {
     std::size_t end = at + 1;
     if (end < text.size() && text[end] == '#') ++end;
@@ -42,8 +42,9 @@ std::string label_of(const Text& text) {
     return label.insert(label.size() - 1, text.align == Align::kLeft ? "\\l" : "\\r");
 }
 
-// Returns the box to give to Graphviz. Graphviz centres any text that it considers wider than its
-// box. To keep left-aligned or right-aligned text in place, the box is widened at the opposite end.
+// Returns the box to give to Graphviz. If Graphviz considers a text wider than its box, Graphviz
+// centres the text. To prevent this, we extend the box of left-aligned text to the right, and the
+// box of right-aligned text to the left.
 Box room_of(const Shape& shape) {
     Box box = shape.box;
     const std::int32_t more = 6 + box.width / 10;
@@ -209,9 +210,9 @@ void DotWriter::tag(const Tag& tag) {
 
 }  // namespace
 
-// Graphviz expands escapes such as \N (the node's name), so backslashes must be escaped. Graphviz
-// also copies anything that looks like an entity into the SVG, even if XML does not define that
-// entity. A zero-width space (U+200B) after the ampersand prevents this.
+// Graphviz expands escapes such as \N (the node's name), so backslashes must be escaped.
+// Graphviz also copies text such as "&foo;" into the SVG unchanged, although XML defines no such
+// entity. To prevent this, we insert a zero-width space (U+200B) after the ampersand.
 std::string dot_quoted(std::string_view text) {
     std::string escaped = "\"";
     for (std::size_t at = 0; at < text.size(); ++at) {

@@ -108,7 +108,8 @@ private:
     void learn_direct_effect(std::size_t index) {
         if (direct_ || !is_active_) return;
         const std::string_view kind = log_.kind_of(index);
-        // Some faults, such as slow processing, cause no specific event in the target process.
+        // Some faults, such as slow processing, cause no specific event in the target process. So
+        // we record the target's first event after the fault as an effect, but without an arrow.
         const std::string_view process = log_.process_of(index);
         const bool is_affected =
             area_ == "operator" ? process == "operator" : area_ != "network" && is_target(process);
@@ -146,9 +147,10 @@ private:
         return log_[*message.received].at - log_[message.sent].at > kLongTransit ? "delays" : "";
     }
 
-    // Records a timeout if the fault caused it. The fault is the cause if it stopped the awaited
-    // process, or disrupted the messages between the two processes. A timeout after the end of the
-    // fault counts only if no message has arrived since then.
+    // Records a timeout if the fault caused it. In a timeout, one process has waited in vain for a
+    // second process. The fault is the cause if it stopped the second process, or disrupted the
+    // messages between the two. A timeout after the end of the fault counts only if no message from
+    // the second process has arrived since the fault ended.
     void learn_timeout(std::size_t index, const Messages& messages) {
         const std::string_view kind = log_.kind_of(index);
         if (timeout_) return;
@@ -167,14 +169,15 @@ private:
             auto& timeout = kind == model::RequestTimedOut::kName ? request_timeout_ : timeout_;
             if (!timeout) timeout = FaultEffect{fault_, index, "causes"};
         }
-        // The controller moves the partitions of a broker just before it fences the broker.
+        // The controller changes the partitions of a broker just before it fences the broker. These
+        // changes are therefore effects of the fault too.
         for (std::size_t i = index - 1; timeout_ && log_.is<model::PartitionChanged>(i); --i)
             effects_.push_back({fault_, i, ""});
     }
 
-    // Returns true if no message arrived over the link after the fault ended. Returns false if this
-    // is unknown, because the trace has no ZooKeeper messages, and an excerpt may be missing any
-    // message.
+    // Returns true if we know that no message arrived over the link after the fault ended. We
+    // cannot know this for a ZooKeeper server, because the trace does not contain its messages. We
+    // also cannot know it if the log is an excerpt and is missing events in this period.
     bool is_silent(const Link& link, std::size_t index) const {
         return !heard_.contains(link) && log_.missing_between(fault_, index) == 0 &&
                !describer_.zookeeper().servers().contains(link.first);

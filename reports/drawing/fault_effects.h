@@ -25,9 +25,11 @@ struct WitnessRange {
     std::size_t last;
 };
 
-/// Returns the effects that faults had up to the end of the witness. Each fault has at most three
-/// effects with a verb: its first effect on a target, the affected message that is nearest to the
-/// start of the witness, and the first timeout that it caused.
+/// Returns the effects that faults had up to the end of the witness. For each fault, at most three
+/// effects have a verb:
+///   - the fault's first effect on a target,
+///   - one message that the fault affected (the nearest to the start of the witness),
+///   - the first timeout that the fault caused.
 std::vector<FaultEffect> find_fault_effects(const EventLog& log, const Describer& describer,
                                             const Messages& messages, WitnessRange witness);
 

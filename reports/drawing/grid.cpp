@@ -119,8 +119,9 @@ std::vector<std::int32_t> Grid::gaps() const {
         const std::int32_t next = arrangement_.reach(flag.mark->row, lane + 1, flag.slot);
         widen(lane, flag.width / 2 + next + kAir);
     }
-    // An arrow needs room for its label between the elements at its two ends. At a minimum, it
-    // needs room for its slope.
+    // Make room for arrows. The label of a horizontal arrow must fit between the flags at the
+    // arrow's two ends. A slanted arrow needs the width of its label, and enough width to show its
+    // slope.
     for (const Arrangement::Wire& wire : arrangement_.wires()) {
         const Timeline::Arrow& arrow = *wire.arrow;
         const auto reach_at = [&](std::size_t row, std::size_t lane) {

@@ -53,8 +53,8 @@ public:
 
     std::int32_t y(std::size_t row, std::int32_t slot) const;
     std::int32_t heads_top() const { return heads_top_; }
-    /// Returns the top of the line below the lane headings. This line names the period that each
-    /// lane is in when the timeline starts.
+    /// Returns the top of the line of text below the lane headings. This text names the period,
+    /// such as "generation 5", that each lane is in when the timeline starts.
     std::int32_t firsts_top() const { return heads_top_ + kHeadHeight; }
     std::int32_t lanes_top() const;
     std::int32_t lanes_bottom() const { return tops_.back(); }

@@ -199,8 +199,8 @@ std::int32_t paint_footer(const Timeline& timeline, std::size_t labels_left_out,
     return y;
 }
 
-// The result of place(), which moves rows apart where a label has no room. Moving rows can make
-// other labels collide, so place() repeats this a few times.
+// The result of place(). If a label has no room, place() moves the rows further apart and tries
+// again. This can make other labels collide, so place() makes several attempts.
 struct Placed {
     Grid grid;
     Routes routes;

@@ -97,7 +97,7 @@ std::int32_t Painter::end_of(std::size_t row) const {
 
 // --- Lanes.
 
-// Draws a line from each time at the left to its note at the right.
+// Draws a horizontal line in each row, from the time in the left margin to the note at the right.
 void Painter::guides() {
     std::vector<Stroke> strokes(timeline_.rows.size(), {.colour = kPaleGrey, .tenths = 6});
     for (const Arrangement::Flag& caption : arrangement_.captions()) {
@@ -256,7 +256,8 @@ void Painter::heads(std::int32_t top) {
     }
 }
 
-// Writes below each lane heading the period that the lane is in when the timeline starts.
+// Writes the first period of each lane, such as "generation 5", below the lane's heading. The first
+// period is the period that is already in progress when the timeline starts.
 void Painter::firsts() {
     for (std::size_t lane = 0; lane < timeline_.lanes.size(); ++lane) {
         const std::string first = clean(timeline_.lanes[lane].first);

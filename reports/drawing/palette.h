@@ -9,8 +9,8 @@ namespace assize::reports {
 
 // These colours come from the Okabe-Ito palette, which colour-blind readers can distinguish. Colour
 // is never the only cue: a shape, a dash pattern or a word gives the same information. The palette
-// is too light for small text on white, so text uses darker colours. These have a contrast ratio of
-// at least 5 (WCAG requires 4.5).
+// is too light for small text on white, so text uses darker colours. The text colours have a
+// contrast ratio of at least 5 (WCAG requires 4.5).
 
 constexpr std::string_view kPaper = "#FFFFFF";
 constexpr std::string_view kInk = "#1A1A1A";

@@ -134,8 +134,8 @@ std::int32_t Router::lost_at(const Route& route) const {
     return route.from.x + way * first / 100;
 }
 
-// Places the label of a horizontal arrow half a lane away from the sender. A wide label is placed
-// further away.
+// Places the label of a horizontal arrow halfway between the sender's lane and the next lane. A
+// wide label is placed further from the sender.
 Box Router::level_label(const Wire& wire, const Route& route) const {
     const std::int32_t side = wire.rightwards() ? 1 : -1;
     const std::int32_t room = std::abs(route.to.x - route.from.x) - kHeadLength - 6;
@@ -160,8 +160,8 @@ bool Router::place_slanted(const Wire& wire, Route& route) {
     return false;
 }
 
-// Places a label on the arrow, as close as possible to half a lane away from the sender. A position
-// between lanes is preferred.
+// Places a label on the arrow. The ideal position is halfway between the sender's lane and the next
+// lane. Otherwise the nearest free position is used, preferably between two lanes.
 std::optional<Box> Router::place_on(const Wire& wire, const Route& route,
                                     std::int32_t width) const {
     const std::size_t sender = wire.arrow->from_lane;

@@ -10,7 +10,8 @@
 
 namespace assize::reports {
 
-/// The font of all pictures. Viewers without this font use Verdana, which has the same width.
+/// The font of all pictures. If this font is not installed, an SVG viewer uses Verdana, whose
+/// characters have the same width.
 constexpr std::string_view kFontName = "DejaVu Sans";
 
 /// Returns the width of a text in points, rounded up. The character widths come from a built-in

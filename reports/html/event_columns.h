@@ -14,7 +14,7 @@ namespace assize::reports {
 ///   times      The nanoseconds between each event and the previous event.
 ///   kinds      The names of the event kinds. `kind` has the kind of each event.
 ///   processes  The names of the processes. `process` has the process of each event, or -1.
-///   changed    One digit for each event.
+///   changed    One digit for each event: 1 if the event changed some state, and otherwise 0.
 ///   fields     For each kind, [[name, type, values]] with one value for each event of that kind.
 ///              A number ("n") is the difference from the previous number. A text ("t") is an
 ///              index. A flag ("f") is 0 or 1. A list ("l") is unchanged. Null means no value.

@@ -8,17 +8,19 @@ namespace assize::reports {
 
 // These functions describe the lanes of the HTML report, which match the lanes in pictures.
 
-/// Returns the periods of the lanes as ranges of event indexes. These are group generations,
-/// partition assignments of consumers, and terms of controllers. Transactions are numerous, so
-/// transactions_data() returns their periods separately as columns.
+/// Returns the periods of the lanes as ranges of event indexes. A period is a generation of a
+/// group, a partition assignment of a consumer, or the term of a controller. The periods of
+/// transactions are not included. There are many of them, so transactions_data() returns them in a
+/// compact form.
 nlohmann::ordered_json periods_data(const TimelineSources& sources);
 
-/// Returns the transactions in focus as four columns for each lane: start, number, length and kind.
-/// Starts and numbers are stored as differences.
+/// Returns the periods of the transactions that the timeline is about. Each lane has four JSON
+/// arrays: "from", "length", "kind" and "number". In "from" and "number", each value is stored as
+/// the difference from the previous value.
 nlohmann::ordered_json transactions_data(const TimelineSources& sources);
 
-/// Returns the events of each lane that is not a process. Each event index is stored as the
-/// difference from the previous index.
+/// Returns the events of the lanes that represent a role, such as a group's coordinator, instead of
+/// a process. Each event index is stored as the difference from the previous index.
 nlohmann::ordered_json lanes_data(const TimelineSources& sources);
 
 }  // namespace assize::reports

@@ -10,8 +10,8 @@
 
 namespace assize::reports {
 
-/// Returns the members of run_data() that need no events other than the witness. These are the page
-/// header, the story and the guarantees.
+/// Returns a part of run_data(): the page header, the story and the guarantees. For this part, the
+/// log only needs to contain the events of the witness.
 nlohmann::ordered_json summary_data(const RunSummary& run, const EventLog& log,
                                     const Describer& describer);
 /// Returns the `properties` member of summary_data().

@@ -25,10 +25,10 @@ struct BadJsonMember : std::runtime_error {
     using std::runtime_error::runtime_error;
 };
 
-/// A cursor into a JSON document that is being either written or read. This lets one function list
-/// the members of a struct for both directions. For a struct T, that function is `void
-/// members(JsonMembers&, T&)`. Times are stored as fractional milliseconds. Reading throws
-/// BadJsonMember if the input is invalid.
+/// A cursor into a JSON document, used both for writing and for reading. Each struct T has one
+/// function, `void members(JsonMembers&, T&)`, that lists its members. That function writes or
+/// reads the struct, depending on the cursor's direction. Times are stored as fractional
+/// milliseconds. Reading throws BadJsonMember if the input is invalid.
 class JsonMembers {
 public:
     using Json = nlohmann::ordered_json;
@@ -58,8 +58,8 @@ public:
     void optional(const char* name, T& value, bool is_written) {
         if (is_reading() || is_written) optional(name, value);
     }
-    /// When writing, returns true if `value` is set. When reading, first constructs `value` if the
-    /// member is not null.
+    /// When reading, constructs `value` if the JSON member is not null. In both directions, then
+    /// returns true if `value` is set.
     template <class T>
     bool has_value_or_null(const char* name, std::optional<T>& value) {
         if (!json_[name].is_null() && is_reading()) value.emplace();

@@ -22,12 +22,13 @@ std::string to_verdict_json(const RunSummary& run);
 nlohmann::ordered_json verdict_document(RunSummary run);
 
 class JsonMembers;
-/// Writes or reads the members `account` and `advice`, for other documents that have them.
+/// Writes or reads the members `account` (the run's impact) and `advice`. Other JSON documents use
+/// this function to store these members in the same format as verdict.json.
 void impact_members(JsonMembers& json, checkers::RunImpact& run_impact,
                     std::vector<checkers::Advice>& advice);
 
-/// Parses the output of to_verdict_json(). Members that only to_verdict_json() writes are optional.
-/// Caveat ids are looked up in `catalogue`. `name` is the file name for error messages.
+/// Parses the output of to_verdict_json(). The additional members for reports, such as `title`, may
+/// be missing. Caveat ids are looked up in `catalogue`. `name` is the file name for error messages.
 /// Fails: the text is not valid JSON, or a member is invalid. The error gives the position of the
 /// syntax error, or names the member and its allowed values.
 tl::expected<RunSummary, std::string> read_verdict_json(

@@ -63,8 +63,8 @@ RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& 
     return line;
 }
 
-/// Adapts the headline to a session that is still running. A pass becomes "PASSED SO FAR". The
-/// result is not green if it is undecided whether the acknowledged records survived.
+/// Adapts the headline to a session that is still running. "PASSED" becomes "PASSED SO FAR". The
+/// headline is not shown in green while it is unknown whether the acknowledged records survived.
 void adapt_headline(ordered_json& headline, const checkers::Verdict& verdict) {
     if (headline["label"] == "PASSED") {
         headline["label"] = "PASSED SO FAR";
@@ -131,8 +131,8 @@ std::vector<std::uint64_t> story_of(const checkers::Verdict& verdict) {
 EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesystem::path& trace,
                     const LiveTimeline& timeline) {
     EventLog log;
-    // Setting an outline marks the log as an excerpt. The story then does not try to reconstruct
-    // the replicas' logs from the events.
+    // This log will contain only a few events, so we mark it as an excerpt by giving it an empty
+    // outline. Otherwise, the story would try to reconstruct the replicas' logs from these events.
     log.set_origin({.outline = std::make_shared<RunOutline>()});
     auto file = TraceFrames::open(trace);
     if (!file || story.empty()) return log;

@@ -34,8 +34,9 @@ std::string live_timeline_json(const LiveTimeline& timeline, std::uint64_t after
 /// Returns the ids of the events that the verdict's story mentions, in ascending order.
 std::vector<std::uint64_t> story_of(const checkers::Verdict& verdict);
 
-/// Reads the story's events from a trace file. The result also contains the timeline events that
-/// are needed to describe them. An event that cannot be read is skipped.
+/// Reads the events with the ids in `story` from a trace file. An event that cannot be read is
+/// skipped. The result also contains events from `timeline`, which are needed to describe the
+/// story's events.
 EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesystem::path& trace,
                     const LiveTimeline& timeline);
 

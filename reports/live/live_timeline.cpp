@@ -75,7 +75,8 @@ void LiveTimeline::on_process(const sim::Event& event) {
 }
 
 void LiveTimeline::on_partition(const model::PartitionChanged& fact) {
-    // Kafka does not count the replicas that a reassignment adds.
+    // When Kafka decides whether a partition is under-replicated, it ignores the replicas that a
+    // reassignment is adding.
     const PartitionState state{
         fact.leader, fact.leader && fact.isr.size() + fact.adding.size() < fact.replicas.size()};
     const std::string name = fmt::format("{}-{}", fact.topic, fact.partition);
@@ -120,8 +121,8 @@ void LiveTimeline::count(const std::string& name, const PartitionState& state, i
                                       : fmt::format("leads {}", fmt::join(led, ", ")));
 }
 
-/// Opens a span. If a "leads" span with the same lane and text has just ended, that span is
-/// continued instead.
+/// Opens a span. As an exception, a "leads" span is reopened if it ended at this instant and has
+/// the same lane and text.
 void LiveTimeline::open(const SpanKey& key, std::string text) {
     close(key);
     Span span{key.first == "fault" ? "" : key.second, key.first, std::move(text), now_};
@@ -142,8 +143,8 @@ void LiveTimeline::close(const SpanKey& key) {
     if (ended_.size() > kEndedSpansKept) ended_.pop_front();
 }
 
-/// Drops the oldest events. The first ProcessStarted event of each host is kept, because event
-/// descriptions get the names of nodes and hosts from it.
+/// Drops the oldest events, but keeps the first ProcessStarted event of each host. The Describer
+/// needs these events to find the names of nodes and hosts.
 void LiveTimeline::forget_old_events() {
     EventLog kept;
     std::set<std::optional<std::int64_t>> hosts;

@@ -16,9 +16,9 @@
 
 namespace assize::reports {
 
-/// The timeline of a run in progress. It holds the latest key events, the periods of faults,
-/// process states and leaderships, and the health of the partitions. Each list has a size limit,
-/// and drops its oldest entries.
+/// The timeline of a run in progress. It holds three lists: the latest key events, the spans, and
+/// the health of the partitions. A span is the period of a fault, a process state or a leadership.
+/// When a list reaches its size limit, its oldest entries are dropped.
 /// Units: times are nanoseconds since the start of the run.
 class LiveTimeline {
 public:
@@ -42,7 +42,8 @@ public:
         /// The partitions whose leader is down and has not been replaced yet.
         std::int64_t leader_down = 0;
     };
-    /// The kind of a span, and its lane or its fault.
+    /// Identifies a span. The first element is the span's kind. The second element identifies the
+    /// fault for the kind "fault", and is the lane for all other kinds.
     using SpanKey = std::pair<std::string_view, std::string>;
 
     /// Requires: the trace outlives this object.
@@ -68,8 +69,8 @@ private:
     void on_partition(const model::PartitionChanged& fact);
     /// Returns the entry for the current time, so that the caller can update it.
     Health& present_health();
-    /// Adds the partitions that the process leads to Health::leader_down. If `sign` is -1,
-    /// subtracts them instead.
+    /// Counts the partitions that the process leads, and adds the count to Health::leader_down. If
+    /// `sign` is -1, subtracts the count instead.
     void count_led_by(const std::string& process, int sign);
     /// Adds a partition to the health counts and to its leader's set of partitions. If `sign` is
     /// -1, removes the partition instead.

@@ -99,8 +99,9 @@ private:
         if (is_of_records && subject.end - subject.begin > kRecordsOfSubjectMost) {
             subject.end = subject.begin + kRecordsOfSubjectMost;
         }
-        // Match these subjects by name only, because nearly all events of a partition, group or
-        // producer have such a subject.
+        // Nearly all events of a partition, group or producer have such a subject, which is too
+        // many to read. Without a kind, the subject matches only events of the kinds that the
+        // outline did not keep in full (see is_about_subjects()).
         if (subject.kind == "leader_epoch" || subject.kind == "group" ||
             subject.kind == "transaction") {
             subject.kind.clear();

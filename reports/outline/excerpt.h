@@ -28,18 +28,19 @@ struct Interest {
 
     // The following limits are numbers of events.
     std::uint64_t near = 2500;  // All events within this distance of the witness are read.
-    /// Events within this distance are searched for the witness's subjects.
+    /// Within this distance of the witness, the events about the witness's subjects are read.
     std::uint64_t far = 50'000;
-    /// The maximum number of matches, applied separately to `subjects` and to `filter`. The limit
-    /// can be exceeded by up to one frame.
+    /// The search stops after this many matches. Matches of `subjects` and of `filter` are counted
+    /// separately. The current frame of the trace file is always searched to its end, so the result
+    /// can have more matches.
     std::size_t found_most = 50'000;
 };
 
 /// The events of a run that were read.
 struct Excerpt {
     EventLog log;
-    /// The log contains all events that match the filter up to this id. Empty if the whole trace
-    /// was searched.
+    /// If the search for `filter` stopped early, this is the id of the last event that was
+    /// searched. Empty if the whole trace was searched.
     std::optional<std::uint64_t> filtered_until = {};
 };
 

@@ -13,13 +13,14 @@
 
 namespace assize::reports {
 
-/// Records the outline of a run (RunOutline). An event is a key event if a timeline shows events of
-/// its kind regardless of which records the timeline is about (see reports/words).
+/// Records the outline of a run (RunOutline), which includes the run's key events. The event's kind
+/// determines whether it is a key event (see reports/words). Key events are the events that a
+/// timeline shows no matter which records it is about, such as faults and leader changes.
 class OutlineRecorder final : public sim::TraceSubscriber {
 public:
-    /// These constants limit the number of events that are kept of each kind. Half of the kept
-    /// events are the earliest, and half are the latest.
-    /// The limit for kinds that have Weight::kMust.
+    /// The following constants limit how many events of one kind are kept. If a kind exceeds its
+    /// limit, half of the kept events come from the start of the run, and half from the end.
+    /// kNeededEventsMost applies to the kinds that have Weight::kMust.
     static constexpr std::size_t kNeededEventsMost = 4000;
     static constexpr std::size_t kOtherEventsMost = 500;
     static constexpr std::size_t kLostMessagesMost = 10'000;

@@ -102,8 +102,8 @@ void PlotLines::on_read(Reader& reader, std::string_view name, std::string_view 
     if (reader.reads) (*reader.reads)[step_] += 1;
     const std::size_t place = place_of(partition);
     reader.read[place] = offset + 1;
-    // Only some send times are sampled. The record is at least as old as the next sampled record,
-    // so that record's age is a lower bound.
+    // We know the send times of only some records, so we use the next record whose time is known.
+    // That record was sent no earlier than this record, so the computed latency is a lower bound.
     const auto& sampled = partitions_[place].sampled;
     const auto next = sampled.lower_bound(offset);
     if (next != sampled.end()) keep_larger(reader.end_to_end, now_ns_ - next->second);

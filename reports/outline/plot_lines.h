@@ -15,10 +15,11 @@
 
 namespace assize::reports {
 
-/// Computes the plots of a run (RunOutline::plots) from its events. When a line is full, the time
-/// step doubles, and adjacent values are merged. Counts are merged by adding them, and other values
-/// by taking the maximum. Lag is sampled at the end of each step. End-to-end latency is measured on
-/// a sample of the records.
+/// Computes the plots of a run (RunOutline::plots) from its events. Each line of a plot has one
+/// value for each time step. When a line would exceed kStepsMost values, the time step doubles, and
+/// each pair of adjacent values is merged. Two counts are added. For other values, the larger value
+/// is kept. Lag is sampled at the end of each step. End-to-end latency is measured on a sample of
+/// the records.
 class PlotLines {
 public:
     static constexpr std::size_t kStepsMost = 512;

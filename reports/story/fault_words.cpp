@@ -146,8 +146,8 @@ bool is_already_down(const StoryEvents& events, const StoryEvents::Fault& fault)
     return is_down;
 }
 
-/// Inserts "(the leader of <partition>)" after the first mention of the broker that leads the
-/// story's partition when the fault starts.
+/// Finds the broker that leads the story's partition when the fault starts. Inserts "(the leader of
+/// <partition>)" after the first mention of this broker in the sentence.
 void mark_leader(std::string& sentence, const StoryEvents& events,
                  const StoryEvents::Fault& fault) {
     std::string leader;

@@ -20,7 +20,8 @@ using checkers::Verdict;
 
 struct ImpactWords {
     Impact impact;
-    /// The guarantee, for anomalies that have a more specific standard name. Empty matches any.
+    /// If not empty, the row applies only to violations of this guarantee. This gives some
+    /// anomalies a more specific label, such as "ABORTED READ".
     std::string_view property;
     std::string_view label;
     std::string_view participle;
@@ -58,7 +59,8 @@ std::int64_t failed_sends(const checkers::RunImpact& run_impact) {
     return failed;
 }
 
-/// Returns a clause for the failed sends, and for each outage that is not an ordinary failover.
+/// Returns one clause about the failed sends, and one clause for each outage that is longer than an
+/// ordinary failover.
 std::vector<std::string> disruptions_of(const checkers::RunImpact& run_impact) {
     std::vector<std::string> clauses;
     if (const std::int64_t failed = failed_sends(run_impact)) {
@@ -127,9 +129,9 @@ void name_outcome(Headline& headline, const Lead& lead, const Verdict& verdict) 
                                              grouped(records)));
 }
 
-/// Returns true if a long outage should be the headline instead of `lead`. This is the case if
-/// `lead` is only about duplicates or reordering that Kafka allows, and the scenario does not
-/// expect them.
+/// Returns true if a long outage should replace `lead` as the headline. An outage can replace only
+/// duplicates or reordering that Kafka allows. It does not replace them if the scenario expects
+/// them.
 bool is_outranked_by_outage(const Lead& lead, const Verdict& verdict) {
     const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
     if (lead.kind != Lead::Kind::kRecords || lead.expectation || !outage) return false;

@@ -14,8 +14,8 @@ inline constexpr sim::Duration kOrdinaryFailover = sim::Duration::seconds(12);
 inline constexpr sim::Duration kStandstill = sim::Duration::seconds(30);
 
 /// The first line of a run's output. It names the most serious effect, whether or not a guarantee
-/// covers that effect. If the scenario expects the effect, the exit code changes, but the tone does
-/// not.
+/// covers that effect. The scenario's expectations do not change the colour (`tone`) of this line.
+/// An expected effect changes only the exit code.
 struct Headline {
     Tone tone = Tone::kGood;
     std::string label;     // For example, "DATA LOST" or "PASSED".
@@ -38,8 +38,8 @@ inline bool has_effect(const Headline& headline) {
            (headline.about && headline.about->has_violation());
 }
 
-/// Returns true if `other` shows the effect that is the headline of `verdict`. An outage in `other`
-/// must be at least three quarters as long as the outage in `verdict`.
+/// Returns true if the effect in the headline of `verdict` also occurs in `other`. If the effect is
+/// an outage, the outage in `other` must be at least three quarters as long.
 bool shows_same_effect(const checkers::Verdict& verdict, const checkers::Verdict& other);
 
 /// Returns the longer of the longest write outage and the longest read outage, or null.

@@ -98,9 +98,9 @@ private:
         }
     }
 
-    /// Adds the longest cluster outage of each kind that has not been mentioned as the cause of a
-    /// client's wait. If records were affected, these outages would distract, so only -v shows
-    /// them.
+    /// Adds the longest cluster outage of each kind, unless its cause has already been mentioned.
+    /// Adds nothing if records were affected, for example lost, because the outages would distract
+    /// from the records. The outages then appear only with -v.
     void add_other_outages() {
         if (!impact_.impacts.empty() && impact_.impacts.front().impact < checkers::Impact::kStuck)
             return;
@@ -198,8 +198,8 @@ private:
         const bool has_load = impact_.acknowledged >= kRecordsOfLoad;
         bool has_rebalanced = false;
         for (const auto& [group, count] : impact_.rebalances) {
-            // The count includes the first assignment. If the run had an impact, a few rebalances
-            // are not worth mentioning.
+            // The first assignment counts as a rebalance, so a count of 1 is normal. If the run had
+            // an impact, we mention the rebalances only if there were many.
             if (count < (impact_.impacts.empty() ? 2 : 5)) continue;
             add(fmt::format("group {} had {} rebalances", group, count));
             has_rebalanced = true;

@@ -15,12 +15,12 @@ std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::
 /// Returns the first paragraph of seen_by_clients() that is about a rejection or an error, if any.
 std::vector<std::string> main_errors(const checkers::Verdict& verdict);
 
-/// Returns the cluster outages that kept a client waiting during its own outage, in time order.
+/// Returns the cluster outages that kept the client waiting during `outage`, in time order.
 std::vector<const checkers::Outage*> waits_during(const checkers::RunImpact& run_impact,
                                                   const checkers::ClientOutage& outage);
 
-/// Returns true if one of the `waits` already explains the client's outage, so its cause adds no
-/// information.
+/// Returns true if the client's outage has the same cause as one of the cluster outages in `waits`.
+/// The caller then does not need to repeat the cause.
 bool is_explained_by(const std::vector<const checkers::Outage*>& waits,
                      const checkers::ClientOutage& outage);
 

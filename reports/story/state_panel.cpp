@@ -67,8 +67,8 @@ private:
         return found;
     }
 
-    /// Returns false if the longest client outage was only an ordinary failover, and not the stall
-    /// that the story is about.
+    /// Returns true if the longest client outage can be the stall that the story is about. The
+    /// outage must be longer than an ordinary failover, or last until the final second of the run.
     bool has_long_wait() const {
         const checkers::ClientOutage* outage = longest_outage(verdict_.run_impact);
         return outage && (outage->length() > kOrdinaryFailover ||
@@ -122,8 +122,9 @@ private:
                                 : fmt::format("{} to {}", begin, end - 1);
     }
 
-    /// Returns the cell for a replica's log. Offsets are highlighted if the run's final leader does
-    /// not have them with the same leader epoch.
+    /// Returns the cell for a replica's log. `final_log` is the leader's log at the end of the run.
+    /// An offset is highlighted if it is missing from `final_log`, or has a different leader epoch
+    /// there.
     static Cell log_cell(const ReplicaLog& replica, const ReplicaLog* final_log) {
         Cell cell{.note = fmt::format("{}, high watermark {}",
                                       replica.is_down     ? "down"
@@ -182,8 +183,8 @@ private:
                            events_.number(event, &model::ProducerBatchSent::base_sequence));
     }
 
-    /// Returns a panel of the Produce requests that carried the same batch as the witness's
-    /// appends.
+    /// Returns a panel that shows the attempts to send one batch, that is, its Produce requests.
+    /// The batch is the one that was appended in the witness.
     StatePanel attempts(const std::vector<std::size_t>& appends) const {
         const auto requests = witnessed({model::ProducerBatchSent::kName});
         const auto is_same_batch = [&](std::size_t a, std::size_t b) {

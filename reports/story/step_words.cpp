@@ -170,7 +170,8 @@ constexpr StepWords kStepSentences[] = {
     {model::SendsAwaited::kName, "", "the run ends"},
 };
 
-/// An extra sentence for each witness role that adds information to the event's own sentence.
+/// Each event of a witness has a role, which says why the event matters. If the role matches a
+/// pattern in this table, the table's sentence is added after the event's own sentence.
 constexpr std::pair<std::string_view, std::string_view> kRoleSentences[] = {
     {"* without it: UNCLEAN", "The election is unclean, because this broker was not in the ISR."},
     {"* before retention.ms asks for that", "The records are younger than retention.ms."},

@@ -13,7 +13,7 @@ namespace assize::reports {
 enum class StepRank : std::uint8_t {
     kNever,  // The event is omitted, because another step says the same thing.
     kMinor,  // The event is omitted if there are too many steps.
-    /// The event is merged into the previous step, if that step happened just before it.
+    /// The event is merged into the previous step, if the two are close in time.
     kContinues,
     kMajor,
 };

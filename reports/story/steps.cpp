@@ -69,8 +69,8 @@ private:
                                event});
     }
 
-    /// Selects the fault as a step. Returns a reference to the extra sentences that will follow the
-    /// fault's own sentence.
+    /// Selects the fault as a step. Returns a string to which the caller can append remarks. The
+    /// remarks are shown after the sentence that describes the fault.
     std::string& remark_about(const Fault& fault) {
         return remarks_[static_cast<std::size_t>(&fault - events_.faults.data())];
     }
@@ -128,8 +128,8 @@ private:
         return events_.describer.partition_of(event) == events_.partition;
     }
 
-    /// Adds the transaction marker that ended the wait. Every replica appends the marker, and the
-    /// step uses the first append, which is the leader's.
+    /// Adds a step for the transaction marker that ended the wait. Every replica appends this
+    /// marker. The step uses the leader's append, which comes first in the trace.
     void add_last_marker(checkers::TimeSpan wait) {
         std::optional<std::size_t> last;
         for (const std::size_t each : events_.of_partition({model::TxnMarkerAppended::kName})) {
@@ -142,8 +142,9 @@ private:
             add(*last, event_sentence(events_, *last, ""));
     }
 
-    /// Returns the outage that the steps describe, or null. If retention deleted records before a
-    /// consumer read them, the consumer's outage is only background, so the result is null.
+    /// Returns the outage that the steps describe, or null. Returns null if the story is about
+    /// records that a consumer skipped, for example because retention deleted them. The consumer's
+    /// outage is not the main point of such a story.
     const checkers::ClientOutage* told_outage() const {
         const bool is_background = !headline_.is_about_service && headline_.impact &&
                                    headline_.impact->impact == checkers::Impact::kSkipped;
@@ -178,8 +179,8 @@ private:
                                events_.log.size()});
     }
 
-    /// Adds a step for the start of the outage, unless another step is close to it. Usually the
-    /// fault that caused the outage is such a step.
+    /// Adds a step for the start of the outage, unless another step happens at about that time.
+    /// Usually the step for the fault that caused the outage does.
     void add_start_of_outage() {
         const checkers::ClientOutage* outage = told_outage();
         if (!outage || outage->length() <= kOrdinaryFailover) return;
@@ -212,8 +213,8 @@ private:
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
     }
 
-    /// Returns true if a client error is relevant to the story. It is relevant if it blocks
-    /// clients, or if it is a failed commit at about the time of one of the consumer's steps.
+    /// Returns true if a client error is relevant to the story. An error that blocks clients is
+    /// relevant. A failed commit is relevant if the same consumer has a step at about that time.
     bool is_relevant(const checkers::ClientError& error, std::size_t event) const {
         if (headline_.is_about_service) return true;
         if (!headline_.impact) return false;
@@ -230,8 +231,9 @@ private:
         return is_near && error.call == "commit" && !error.cause.empty();
     }
 
-    /// Adds the first client error that is relevant to the story. Only a failed commit gets its
-    /// cause here, because Story::reasons already explains rejections and outages.
+    /// Adds a step for the first client error that is relevant to the story. The step gives the
+    /// error's cause only for a failed commit. The causes of rejections and outages are already in
+    /// Story::reasons.
     void add_client_error() {
         for (const checkers::ClientError& each : run_.verdict.run_impact.client_errors) {
             const auto event = events_.log.find(each.first);
@@ -283,7 +285,8 @@ private:
         return faults;
     }
 
-    /// Returns the last occurrence of each needed fault before the end of the story.
+    /// Returns the faults that are needed to cause the headline. A fault of the plan can occur
+    /// several times. In that case, its last occurrence before the end of the story is returned.
     std::vector<const Fault*> needed_faults() const {
         const std::int64_t end = window().second;
         std::map<std::int64_t, const Fault*> by_number;
@@ -313,8 +316,9 @@ private:
     }
 
     /// Returns true if the fault stopped a process at the start of the outage, and the outage's
-    /// cause names that process. Such a fault can wrongly appear unnecessary if an earlier fault
-    /// caused a similar outage.
+    /// cause names that process. Such a fault can be missing from the needed faults. This happens
+    /// if an earlier fault caused a similar outage, so the run has an outage even without this
+    /// fault.
     bool starts_outage(const Fault& fault) const {
         const checkers::ClientOutage* outage = told_outage();
         if (!outage || !fault.stops_targets) return false;

@@ -52,8 +52,8 @@ void add_cause(Sentences& all, const Headline& headline) {
     }
 }
 
-/// Adds sentences for the effects that the headline does not cover: impacts that are worse or not
-/// counted elsewhere, other known causes, and exceeded limits.
+/// Adds sentences for what the headline does not mention: other serious impacts (such as lost
+/// records or stuck clients), other known causes of violations, and other exceeded limits.
 void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
     using checkers::Impact;
     for (const checkers::ImpactTotal& each : verdict.run_impact.impacts) {
@@ -137,8 +137,9 @@ std::string change_in_words(const checkers::Advice& advice, const std::vector<st
                        advice.present.empty() ? "not set" : advice.present);
 }
 
-/// Adds the caveat's workaround. The workaround for a Kafka bug comes first. Other workarounds are
-/// generic, so they come after the advice that is specific to this run.
+/// Adds the caveat's workaround to the advice. If the caveat is a Kafka bug, the workaround goes at
+/// the start of the list. Other workarounds are generic, so they go after the advice that is
+/// specific to this run.
 void add_workaround(Sentences& all, const checkers::Verdict& verdict,
                     const checkers::CaveatInfo& caveat) {
     const auto is_repeated = [&](const checkers::Advice& each) {
@@ -206,8 +207,9 @@ void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
     }
 }
 
-/// Adds an explanation and advice if retention deleted unread records because their timestamps were
-/// older than the cluster itself. Retention uses the timestamps of the records.
+/// Explains why retention deleted unread records too early, and adds advice. Retention computes the
+/// age of a record from its timestamp. This function handles timestamps that are clearly wrong,
+/// because they make the records appear older than the run.
 void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const StoryEvents& events) {
     const checkers::ImpactTotal* impact = story.headline.impact;
     if (!impact || impact->impact != checkers::Impact::kSkipped || story.headline.about) return;
@@ -222,7 +224,8 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
             fmt::format("The records were written during this run, but by the clock of {} their "
                         "timestamps were {} old.",
                         events.log.process_of(each), short_duration(age)));
-        // A caveat means that the broker's clock is wrong, so the advice below does not apply.
+        // If the verdict has a caveat, the broker's clock was wrong, not the producer's timestamps.
+        // The advice below does not apply in that case.
         if (!verdict.caveats().empty()) return;
         story.advice.insert(story.advice.begin(),
                             "Correct the timestamps that the producer sets, or set "
@@ -281,7 +284,8 @@ std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Head
         if (fix.find("kafka-") != fix.npos) all.back().pop_back();
     }
     const auto change = [](const checkers::Advice& each) {
-        // Changes that propose each client's own name as the value count as one change.
+        // Some advice sets a key to the client's own name, so the value differs for each client. We
+        // ignore such values, so that the advice for all these clients becomes one sentence.
         return std::tuple(each.key, each.proposed == each.where ? "" : each.proposed, each.present,
                           each.cost);
     };

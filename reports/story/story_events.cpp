@@ -79,13 +79,15 @@ const checkers::ClientOutage* StoryEvents::find_outage(
             headline.impact && headline.impact->impact != checkers::Impact::kStuck;
         if (!is_about_records || (is_long && !run_impact.refusals.empty())) return longest;
     }
-    // Records that were deleted unread have no witness, so the read outage explains them.
+    // If retention deleted records before a consumer read them, there is no witness. The story then
+    // describes the consumer's read outage instead.
     const auto& read = run_impact.longest_read_outage;
     return witness.empty() && !run_impact.deleted_unread.empty() && read ? &*read : nullptr;
 }
 
-/// Returns the longest write outage if the first failed send happened during it, and otherwise
-/// null. A short outage is relevant to a story about failed sends only in that case.
+/// Returns the longest write outage, if the first failed send happened during this outage.
+/// Otherwise returns null, because a short outage at another time does not explain the failed
+/// sends.
 const checkers::ClientOutage* StoryEvents::outage_with_failed_send(
     const checkers::RunImpact& run_impact) const {
     const auto error =

@@ -15,7 +15,7 @@ namespace assize::reports {
 
 namespace {
 
-/// Lanes that have steps are shown even beyond this limit.
+/// The maximum number of lanes. A lane that has a step is always shown, even beyond this limit.
 constexpr std::size_t kStoryLanesMost = 8;
 constexpr std::string_view kClusterLane = "cluster";
 
@@ -146,7 +146,8 @@ void add_fault_lanes(std::vector<StoryLane>& lanes, const Story& story, const St
         });
         const std::string label = fault_label(events, fault);
         if (step == story.steps.end() || fault.stops_targets || label == "pause") continue;
-        // An operator action has no bar, so it needs a lane only if it has a step marker.
+        // An operator action is not drawn as a bar, so its lane can show only the numbers of steps.
+        // The lane is therefore needed only if the action is the first event of a step.
         if (label == "operator" && step->events.front() != id) continue;
         StoryLane& lane = lane_named(lanes, label);
         if (step->events.front() == id)

@@ -24,9 +24,9 @@ struct StoryLane {
     std::vector<std::size_t> steps = {};
 };
 
-/// Returns the lanes of the story picture. There are lanes for the faults and the processes in the
-/// steps, and for the replicas and the consumers of the story's partition. Each step is marked on
-/// exactly one lane.
+/// Returns the lanes of the story picture. The faults and the processes that appear in the steps
+/// get lanes. The replicas and the consumers of the story's partition also get lanes. Each step is
+/// marked on exactly one lane.
 std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& verdict,
                                 const StoryEvents& events);
 

@@ -39,7 +39,8 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
                                          std::string_view thing, std::string_view skipped) {
     std::vector<std::string> words;
     for (const checkers::GroupCause& cause : causes) {
-        // The cause describes only the first case, but the count includes all cases of that kind.
+        // `cause.cause` describes only the first anomaly of its kind. `cause.records` counts the
+        // records of all anomalies of this kind.
         const bool is_repeat = cause.anomaly == checkers::GroupAnomaly::kRepeated;
         words.push_back(
             fmt::format("{}. In all, {} in this way", cause.cause,

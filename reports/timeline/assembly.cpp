@@ -39,10 +39,11 @@ bool is_moving(const EventLog& log, std::size_t index) {
     return (adding && !adding->empty()) || (removing && !removing->empty());
 }
 
-/// If the event is an operator_answered that accepts a reassignment, returns how the reassignment
-/// ended, such as "complete at 4493.026 ms". Otherwise returns an empty string. The remark is
-/// needed because the controller responds before the replicas are moved, and a reassignment to a
-/// broker that is down never completes.
+/// Returns a remark that says how a reassignment ended, such as "complete at 4493.026 ms".
+/// `answered` is the operator_answered event in which the controller accepted the reassignment. For
+/// any other event, returns an empty string.
+/// The response alone does not show the outcome, because the controller responds before the
+/// replicas are moved. For example, a reassignment to a broker that is down never completes.
 std::string remark_on_reassignment(const EventLog& log, std::size_t answered) {
     const bool is_accepted = log.is<model::OperatorAnswered>(answered) &&
                              log.text(answered, &model::OperatorAnswered::action) == "reassign" &&
@@ -152,7 +153,8 @@ std::optional<std::size_t> Assembly::lane(std::string_view process) const {
 
 void Assembly::add_rows() {
     for (const RowParts& row : rows_) last_of_row_.push_back(row.last());
-    // Keep the list sorted. Joined rows can overlap by a few events that have the same time.
+    // Keep the list sorted. If events have the same time, the last event of a row can come before
+    // the last event of the previous row.
     for (std::size_t i = 1; i < last_of_row_.size(); ++i) {
         last_of_row_[i] = std::max(last_of_row_[i], last_of_row_[i - 1]);
     }
@@ -303,8 +305,9 @@ std::string Assembly::note_of(const RowParts& row) const {
 
 // --- Arrows.
 
-// Returns the label of an arrow. The label of an EndTxn request says which transaction it was sent
-// for. The request itself does not say this, so a late EndTxn can end the next transaction.
+// Returns the label of an arrow. For an EndTxn request, the label adds the number of the
+// transaction that the producer wanted to end. The request itself contains no such number. That is
+// why a delayed EndTxn can end the producer's next transaction by mistake.
 std::string Assembly::label_of(const Message& message) const {
     const bool ends = message.api == "EndTxn" && message.is_request;
     const std::int64_t which =

@@ -12,9 +12,9 @@
 
 namespace assize::reports {
 
-/// Groups the omitted events into breaks, according to the rows that they fall between. Only the
-/// events in [begin, begin + shown.size()) are considered. `last_of_row` holds the index of the
-/// last event in each row.
+/// Returns the breaks of a timeline. A break counts the omitted events between two adjacent rows.
+/// Only the events in [begin, begin + shown.size()) are considered. `last_of_row` holds the index
+/// of the last event in each row.
 std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& messages,
                                        std::size_t begin, const std::vector<bool>& shown,
                                        const std::vector<std::size_t>& last_of_row);

@@ -24,7 +24,8 @@ enum class When : std::uint8_t {
 /// Describes which message causes the events of one kind.
 struct CauseRule {
     std::string_view kind;
-    /// The rule applies only if this field equals `text`. If empty, the rule always applies.
+    /// The name of an event field. The rule applies only if the field's value equals `text`. If
+    /// `field` is empty, the rule always applies.
     std::string_view field;
     std::string_view text;
     std::string_view api;

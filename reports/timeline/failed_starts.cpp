@@ -14,7 +14,8 @@ namespace assize::reports {
 
 namespace {
 
-// If a failed start takes longer than this, the start of the attempt gets its own row.
+// If a process runs for this long before its start fails, the timeline shows the start and the
+// failure in separate rows.
 constexpr sim::Duration kShortAttempt = sim::Duration::seconds(1);
 
 }  // namespace
@@ -35,7 +36,8 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
         if (incarnation == incarnations.end()) continue;
         if (event.kind == state && log.text(i, &model::BrokerStateChanged::to) == "running")
             incarnation->second.was_running = true;
-        // A real broker does not report its state, so a response proves that it was running.
+        // A run on real Kafka has no events about broker states. In such a run, we assume that a
+        // broker was running if it sent a response.
         if (!state && event.kind == sent && log.text(i, &model::MessageSent::side) == "response")
             incarnation->second.was_running = true;
         if (event.kind != died) continue;
@@ -78,7 +80,8 @@ const FailedStarts::Series* FailedStarts::series_at(std::size_t index) const {
     return is_in && series->kind != Kind::kLife ? &*series : nullptr;
 }
 
-// Returns true if the event ends a crash fault, but the node stays down because healing skips it.
+// Returns true if the event ends a crash fault, but the crashed node stays down. This happens if
+// the healing phase does not restart the node.
 bool FailedStarts::is_end_without_effect(std::size_t index) const {
     if (!log_.is<model::FaultEnded>(index) || log_.text(index, &model::FaultEnded::area) != "death")
         return false;

@@ -10,17 +10,19 @@
 
 namespace assize::reports {
 
-/// Finds the failed starts of brokers and controllers, so that timelines can hide the noise. A
-/// service manager retries a failed start every half second, and a timeline shows all these
-/// attempts in one row. A node that healing skips starts and dies at the same instant, and a
-/// timeline does not show this at all.
+/// Finds the failed starts of brokers and controllers, so that they do not fill a timeline. There
+/// are two cases:
+///   - A service manager retries a failed start every half second. A timeline shows all these
+///     attempts in one row.
+///   - The healing phase leaves a node down. The trace then shows that the node starts and dies at
+///     the same instant. A timeline omits both events.
 class FailedStarts {
 public:
     /// Requires: the log is complete, and outlives this object.
     explicit FailedStarts(const EventLog& log);
 
-    /// Returns true if timelines should omit the event. This is the case if the event belongs to a
-    /// repeated attempt, or if it reports that a process is up just before the process fails.
+    /// Returns true if timelines should omit the event. They omit the events of all failed attempts
+    /// after the first. They also omit the start of the first attempt if it fails quickly.
     bool is_left_out(std::size_t index) const;
     /// For the event that ends the first failed attempt, returns a remark such as "could not start;
     /// 122 more attempts until 83100.000 ms". Returns an empty string for all other events.

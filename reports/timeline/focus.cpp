@@ -110,8 +110,9 @@ void Focus::add_partition(const std::string& partition) {
     }
 }
 
-// Adds the record of each send in focus, and the send of each record in focus. This uses
-// send_ended, because no other event has both the send's number and the record's offset.
+// For each send in focus, adds the record that the send wrote. For each record in focus, adds the
+// send that wrote the record. Only the send_ended event links the two, because it has both the
+// send's number and the record's offset.
 void Focus::add_counterparts() {
     const auto ended = log_.name_of(model::SendEnded::kName);
     const auto records = log_.name_of("records");

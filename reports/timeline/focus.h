@@ -23,10 +23,10 @@ std::vector<checkers::SubjectRange> shown_subjects(const EventLog& log,
 /// Requires: the log is complete. The log and `producers` outlive this object.
 class Focus {
 public:
-    /// Focuses on `subjects` and on related subjects, such as the record of a send or the sends of
-    /// a record. An epoch, or a range of too many records, is replaced by its partition. If
-    /// `subjects` is empty, the focus is the partition with the most changes, plus all groups and
-    /// transactions.
+    /// Focuses on `subjects` and on related subjects. For example, a send is related to the record
+    /// that it wrote. If a subject is a leader epoch or a large range of records, the focus gets
+    /// the subject's partition instead. If `subjects` is empty, the focus is the partition with the
+    /// most changes, plus all groups and transactions.
     Focus(const EventLog& log, const ProducerIds& producers,
           const std::vector<checkers::SubjectRange>& subjects);
 
@@ -48,8 +48,8 @@ public:
     bool is_about_records(std::size_t index) const;
     bool is_about_group(std::size_t index) const;
     bool is_about_transaction(std::size_t index) const;
-    /// Returns true if the event is about a partition and a group in focus. If all groups are in
-    /// focus, so are all of their partitions.
+    /// Returns true if both the event's group and the event's partition are in focus. If all groups
+    /// are in focus, any partition is accepted.
     bool is_about_ownership(std::size_t index) const;
 
 private:

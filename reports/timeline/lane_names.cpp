@@ -66,7 +66,8 @@ std::string LaneNames::of_broker(std::size_t index, std::string_view broker) con
     return id && sources_.focus.has_transaction(*id) ? of_transaction(*id) : std::string(broker);
 }
 
-// Returns the partition whose lane shows the event, or an empty string if no such lane does.
+// If the event is shown on the lane of a partition, returns the partition's name. Otherwise returns
+// an empty string.
 std::string_view LaneNames::partition_served(std::size_t index) const {
     const EventLog& log = sources_.log;
     if (!sources_.focus.names_transactions() || !sources_.messages.is_by_leader(index)) return "";

@@ -44,8 +44,9 @@ public:
         : log_(sources.log), describer_(sources.describer), groups_(sources.groups), lanes_(lanes) {
         if (!sources.focus.partitions().empty()) partition_ = sources.focus.partitions().front();
         statuses_.resize(lanes.size());
-        // A process is initially up if the log does not contain its start. A group is always
-        // initially down, because the log always contains the group's start.
+        // A process starts as down if the log contains its start. Otherwise the process was already
+        // up when the log began. A group always starts as down, because the log always contains the
+        // group's start.
         for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
             statuses_[lane].down = lanes[lane].role == Timeline::Role::kGroup ||
                                    is_started_in_log(lanes[lane].process);
@@ -67,8 +68,8 @@ public:
             status->in_sync = false;
         }
         if (kind == model::ZabStateChanged::kName) on_zab(*status, index);
-        // With ZooKeeper, the controller is also a broker. A period shows the controller role, so
-        // that the lane can keep showing the broker's role.
+        // In ZooKeeper mode, the controller is also a broker, and the lane's state shows the
+        // broker's role. The controller role is drawn separately, as a Timeline::Period.
         if (kind == model::ControllerActivated::kName)
             status->is_active = describer_.zookeeper().servers().empty();
         if (kind == model::ControllerResigned::kName) status->is_active = false;
@@ -136,7 +137,8 @@ private:
         const auto replicas = log_.numbers(index, &model::PartitionChanged::replicas);
         const auto isr = log_.numbers(index, &model::PartitionChanged::isr);
         if (!replicas || !isr) return;
-        // In a polled run, no broker reports that it became the leader.
+        // In a run on real Kafka, this event can come from polling the cluster's metadata. No
+        // broker then reports that it became the leader, so we take the leader from this event.
         const bool is_polled = log_.text(index, &model::PartitionChanged::reason) == "polled";
         const std::string leader =
             describer_.node_name(log_.number(index, &model::PartitionChanged::leader).value_or(-1));

@@ -102,8 +102,9 @@ void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
                                               .is_request = true});
 }
 
-// Records a change of leader. Clients fetch from the partition's actual leader, but a follower
-// fetches from the leader that it was told about.
+// Records a change of leader, so that we can later tell which broker sent a Fetch response. Clients
+// fetch from the partition's actual leader. A follower fetches from the broker that it believes to
+// be the leader, so each follower's view is recorded separately.
 void Messages::learn_leader(std::size_t index) {
     const std::string_view process = log_.process_of(index);
     if (log_.is<model::ControllerActivated>(index)) {
@@ -263,8 +264,9 @@ std::optional<std::size_t> Messages::follower_update_before(std::size_t index) c
     return std::nullopt;
 }
 
-// Finds the Produce request that caused an append. The batch's checksum identifies when the
-// producer sent the batch, and the request is the next Produce that was sent to this broker.
+// Finds the Produce request that caused an append. We first use the batch's checksum to find the
+// event in which the producer sent the batch. We then take the next Produce request that this
+// producer sent to the broker.
 const Message* Messages::produce_request_of(std::size_t append) const {
     const auto sent_crc = log_.number(append, &model::BatchAppended::sent_crc);
     const auto batches = batches_.find(

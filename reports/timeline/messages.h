@@ -45,8 +45,8 @@ public:
     /// API that the event's process received. For an append, the batch's checksum identifies the
     /// request.
     const Message* cause_of(std::size_t index) const;
-    /// Returns the first `api` request that the process of event `index` sent to `to` shortly after
-    /// that event. An empty `to` matches any receiver.
+    /// Returns the first `api` request that was sent shortly after the event `index`, by the same
+    /// process. The receiver must be `to`, unless `to` is empty.
     const Message* sent_after(std::size_t index, std::string_view api, std::string_view to) const;
     /// Returns how long faults delayed the message, or std::nullopt if they did not delay it.
     std::optional<sim::Duration> delay_of(const Message& message) const;
@@ -57,8 +57,8 @@ public:
     bool was_struck(const Message& message) const { return struck_.contains(message.id); }
     /// Returns the partition that an event is about, or an empty string.
     std::string partition_of(std::size_t index) const { return describer_.partition_of(index); }
-    /// These functions return true if a replica emitted the event about its own log, while it was
-    /// the leader or a follower respectively.
+    /// is_by_leader() returns true if the event is about a replica's log, and the replica was the
+    /// leader at that time. is_by_follower() does the same for a follower.
     bool is_by_leader(std::size_t index) const;
     bool is_by_follower(std::size_t index) const;
     /// Returns true if a process was down at the time of the event, or died right after it.
@@ -110,7 +110,8 @@ private:
     std::map<std::size_t, Message> znode_messages_;
     Leaders controllers_;
     /// The leaders of each partition as each process sees them, keyed by (process, partition). The
-    /// entry with an empty process name records when the leaders themselves took over.
+    /// key with an empty process name holds the actual leaders, each from the time it began to
+    /// lead.
     std::map<std::pair<std::string, std::string>, Leaders> leaders_;
 };
 

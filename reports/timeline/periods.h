@@ -9,9 +9,9 @@
 
 namespace assize::reports {
 
-/// Returns the periods that overlap the rows. These are the periods of the groups in focus, their
-/// consumers, the transactions in focus, and ZooKeeper-mode controllers. `last_of_row` holds the
-/// index of the last event in each row.
+/// Returns the periods that overlap the rows. Groups in focus, their consumers, transactions in
+/// focus, and ZooKeeper-mode controllers have periods (see Timeline::PeriodKind). `last_of_row`
+/// holds the index of the last event in each row.
 std::vector<Timeline::Period> periods_of(const TimelineSources& sources,
                                          const std::vector<Timeline::Lane>& lanes,
                                          const std::vector<std::size_t>& last_of_row);

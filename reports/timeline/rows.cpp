@@ -93,7 +93,8 @@ std::vector<RowParts> join_rows(const EventLog& log, const LaneNames& lanes,
             continue;
         }
         rows.push_back({.parts = {&shown}});
-        // The send can be a few rows earlier if other batches are in flight.
+        // If this event is the arrival of a batch, merge the row of the batch's send into this row.
+        // The send can be a few rows earlier, because other batches may be in flight.
         for (std::size_t back = 2; back <= std::min<std::size_t>(rows.size(), 6); ++back) {
             const auto before = rows.end() - static_cast<std::ptrdiff_t>(back);
             if (before->parts.size() > 1 || !joining.is_sending_of(before->main(), shown)) continue;

@@ -104,9 +104,9 @@ void Selector::find_window(Selection& selection) const {
     selection.end = std::max(selection.begin, selection.end);
 }
 
-// Returns the last offset commit for the records in focus before `index`. A group's timeline starts
-// at this commit, not at the write of the record, because the commit determines where the
-// partition's next owner starts to read.
+// Returns the last event before `index` that committed an offset for the records in focus. A
+// timeline about a group starts at this commit, not at the write of the record. The commit matters
+// more, because it determines where the partition's next owner starts to read.
 std::size_t Selector::last_commit_before(std::size_t index) const {
     const EventLog& log = sources_.log;
     const auto committed = log.name_of(model::OffsetCommitted::kName);
@@ -175,7 +175,8 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
     if (std::ranges::count(sources_.refusals, sources_.log[index].id,
                            &checkers::AccessRefusal::first))
         return Weight::kHigh;
-    // The plan's faults have their own events, so the low-level events would be duplicates.
+    // A fault of the plan already has fault_began and fault_ended events. Omit the events about
+    // network rules and disk faults, because they would show the same fault again.
     if (plan_tells_of_faults_ && is_of_the_world(kind)) return Weight::kNone;
     return weight;
 }
@@ -218,8 +219,8 @@ void Selector::choose_struck_messages(Selection& selection) const {
         shown.weight = std::max(shown.weight, Weight::kHigh);
         told.insert(cause->id);
     }
-    // A node can retry a lost request many times per second, so repeats are merged. This maps each
-    // flow to the index of its first lost message in the selection.
+    // A node can retry a lost request many times per second, so we show only the first of a series
+    // of similar lost messages. `losing` holds the index of this first message in the selection.
     std::map<MessageFlow, std::size_t> losing;
     for (const Message& message : sources_.messages.all()) {
         const MessageFlow flow{message.from, message.to, message.api, message.is_request};
@@ -264,7 +265,7 @@ void Selector::choose_lost_messages(Selection& selection) const {
             lost[before->second].repeat_at(message.sent);
         } else {
             losing.emplace(flow, lost.size());
-            // A message to a process that is down is always lost.
+            // A message to a process that is down is always lost, so its loss gets a low weight.
             const bool to_the_dead = sources_.messages.is_down(message.to, message.sent);
             lost.push_back({.index = message.sent,
                             .weight = to_the_dead ? Weight::kLow : Weight::kMiddle,
@@ -343,7 +344,8 @@ void Selector::make_room(Selection& selection) const {
                     counted(static_cast<std::int64_t>(before - selection.events.size()), counts)));
 }
 
-// Keeps only `room` events of this weight, preferring events close to more important events.
+// Keeps only `room` events of this weight. The events that are nearest to a more important event
+// are kept.
 void Selector::keep_nearest(Selection& selection, Weight weight, std::size_t room) const {
     std::vector<std::size_t> anchors;
     for (const Shown& shown : selection.events) {

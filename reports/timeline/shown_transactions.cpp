@@ -39,8 +39,9 @@ void ShownTransactions::learn_spans() {
     }
 }
 
-// Decides which transactions are shown. If a transaction is shown only because its request arrived
-// late, it is shown from the point where the producer asked to end it.
+// Decides which transactions are shown (see the class comment). Some transactions are shown only
+// because one of their requests arrived late. The timeline omits the first part of such a
+// transaction, and starts where the producer asked to commit or abort.
 void ShownTransactions::choose_spans(const std::vector<std::size_t>& steps) {
     for (Span& span : spans_) span.is_told = steps.empty();
     for (const std::size_t step : steps) {

@@ -8,9 +8,11 @@
 
 namespace assize::reports {
 
-/// The transactions that a timeline shows. A transaction in focus is shown if it contains a witness
-/// step. A transaction is also shown if its delayed request ended such a transaction. If there is
-/// no witness, all transactions in focus are shown.
+/// The transactions that a timeline shows. A transaction in focus is shown if it contains a step of
+/// the witness. If there is no witness, all transactions in focus are shown.
+/// A delayed request can add a transaction. For example, a producer sends EndTxn for transaction 1,
+/// and the request arrives during transaction 2. If transaction 2 is shown, transaction 1 is shown
+/// too.
 /// Units: positions are event indexes.
 class ShownTransactions {
 public:

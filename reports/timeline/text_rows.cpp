@@ -62,8 +62,8 @@ std::string TextRows::heads() const {
     return line.text(options_.ascii) + '\n' + first_periods();
 }
 
-// Returns the line below the lane headings. It names the period that each lane is in when the
-// timeline starts.
+// Returns the line below the lane headings. It names the period, such as "generation 5", that each
+// lane is in when the timeline starts.
 std::string TextRows::first_periods() const {
     TextLine line(layout_.width);
     bool is_empty = true;
@@ -297,7 +297,8 @@ char32_t TextRows::sign_of(Timeline::LaneStateKind state) const {
 void TextRows::draw_arrow(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
                           Told& told) const {
     if (arrow.from_row != arrow.to_row) return draw_stub(line, row, arrow, told);
-    // An arrow that points left covers the mark's text, so the text is written in the arrow.
+    // A mark's text is normally written to the right of its lane. An arrow that arrives from the
+    // right uses that space, so the mark's text is written inside the arrow.
     std::string words;
     if (arrow.to_lane < arrow.from_lane && arrow.fate != Timeline::Fate::kLost) {
         const auto marks = marks_of(row);
@@ -340,7 +341,8 @@ void TextRows::draw_level(TextLine& line, const Timeline::Arrow& arrow,
         return;
     }
     if (length > room && room < kWordsLeast) return;
-    // The text is centred in an arrow that points right, whose effect is shown next to its head.
+    // If the arrow points right, centre the text, because the message's effect is written after the
+    // arrowhead. If the arrow points left, start the text next to the arrowhead.
     const std::size_t at = first + (right ? (all - std::min(length, room)) / 2 : 1);
     line.put(at - 1, U' ');
     const std::size_t after = line.write(at, words, last - 1, glyphs_.cut_short);
@@ -368,7 +370,8 @@ void TextRows::draw_stub(TextLine& line, std::size_t row, const Timeline::Arrow&
     const Timeline::LaneIndex lane = is_sending ? arrow.from_lane : arrow.to_lane;
     const std::size_t column = layout_.column(lane);
     if (is_sending) line.put(column, glyphs_.sent);
-    // An arrow to the right leaves its lane on the right side, and arrives on the left side.
+    // An arrow that points right is drawn on the right of the sender's lane, and on the left of the
+    // receiver's lane. For an arrow that points left, the sides are swapped.
     if (right != is_sending) {
         const std::size_t begin = column - std::min(column, number.size() + 1);
         if (right) line.put(line.write(begin, number, column, U' '), glyphs_.right);

@@ -24,8 +24,9 @@ struct EventFilter {
 /// Returns the indexes of the matching events, in ascending order.
 std::vector<std::size_t> matching(const EventLog& log, const EventFilter& filter);
 
-/// The nearest events before and after a given event that changed some state and share a subject
-/// with that event. Each list is sorted by time, and has at most `most` entries.
+/// The events that come just before and just after a given event. An event is included only if it
+/// changed some state, and shares a subject with the given event. Each list is sorted by time, and
+/// has at most `most` entries.
 struct Neighbours {
     std::vector<std::size_t> before;
     std::vector<std::size_t> after;

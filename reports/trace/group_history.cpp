@@ -59,8 +59,9 @@ void GroupHistory::take(std::size_t index) {
             log_.text(index, &model::ConsumerRebalanceBegan::group).value_or("");
     } else if (log_.is<model::GroupMemberAdded, model::MemberAssigned, model::OffsetCommitted,
                        model::CommittedOffsetFetched>(index)) {
-        // If the trace has no events from the nodes, the operator reports the offsets that it
-        // fetched. These events do not identify a coordinator.
+        // A negative coordinator epoch means that the event comes from the operator, not from a
+        // coordinator. The operator reports committed offsets if the trace has no events from
+        // nodes.
         if (log_.number(index, &model::OffsetCommitted::coordinator_epoch).value_or(0) < 0) return;
         on_served(log_.text(index, &model::OffsetCommitted::group).value_or(""), index);
     }
@@ -151,8 +152,8 @@ void GroupHistory::hold(std::string_view process, std::size_t index,
             last.partitions = std::move(partitions);
             return;
         }
-        // If several partitions are revoked at one instant, the intermediate holdings are empty
-        // ranges.
+        // If the holding started at this same instant, make its range of events empty. This happens
+        // when a consumer loses several partitions at once, one event after the other.
         last.to = log_[last.from].at == log_[index].at ? last.from : index;
         open_holdings_.erase(open);
     }

@@ -33,10 +33,11 @@ struct RunOutline {
     std::set<std::uint64_t> lost_messages = {};
 
     std::int64_t step_ns = 1;
-    /// The plot lines, keyed by plot name and then by line name. "sends" and "reads" hold the
-    /// number of records in each time step. "latency" and "end_to_end" hold the worst latency in
-    /// each step, in nanoseconds. "lag", "groups" and "stable" hold the largest backlog of records
-    /// in each step.
+    /// The plot lines, keyed by plot name and then by line name. A line has one value per time
+    /// step:
+    ///   "sends", "reads"           the number of records
+    ///   "latency", "end_to_end"    the worst latency, in nanoseconds
+    ///   "lag", "groups", "stable"  the largest backlog of records
     std::map<std::string, std::map<std::string, Line>> plots = {};
 
     bool operator==(const RunOutline&) const = default;

@@ -41,7 +41,7 @@ struct Timeline {
         std::string process;
         std::string name;  // The lane's heading, such as "broker-1".
         Role role;
-        /// The text of the period that the lane is in when the timeline starts.
+        /// The period that the lane is in when the timeline starts, such as "generation 5".
         std::string first = {};
     };
 
@@ -132,8 +132,9 @@ struct Timeline {
         std::int64_t count = 1;
     };
 
-    /// The state of a lane's process, with its role for the partition that the timeline is about.
-    /// A ZooKeeper server is kLeader or kInSync while it serves, and otherwise kOutOfSync.
+    /// The state of a lane's process, including its role for the partition that the timeline is
+    /// about. ZooKeeper servers reuse the states of replicas. A server is kLeader or kInSync while
+    /// it serves clients, and otherwise kOutOfSync.
     enum class LaneStateKind : std::uint8_t {
         kLeader,
         kInSync,
@@ -214,8 +215,8 @@ struct Timeline {
     /// Sorted by lane, and then by row. The states of a lane have no gaps and do not overlap.
     std::vector<LaneState> states;
     std::vector<Band> bands;  // Sorted by the row in which they start.
-    /// Sorted by lane, and then by row. Within a lane, the periods of one transactional id do not
-    /// overlap. Periods that are not about transactions do not overlap each other either.
+    /// Sorted by lane, and then by row. Two periods on one lane can overlap in only two cases: they
+    /// belong to different transactional ids, or only one of them belongs to a transaction.
     std::vector<Period> periods;
     /// Sorted by row. There is at most one break before each row, and one after the last row.
     std::vector<Break> breaks;

@@ -116,8 +116,8 @@ private:
         return run;
     }
 
-    /// Adds the remaining wanted events of a sim::EventRun.
-    /// Requires: the run's first event is the last event in the log.
+    /// Expands a sim::EventRun, and adds the wanted events that follow its first event.
+    /// Requires: the first event of the EventRun is the last event in the log.
     Read add_rest_of(const Run& run) {
         if (run.count < 2 || run.count > sim::EventRun::kEventsMost ||
             (run.listed && std::ssize(run.texts) != run.count)) {
@@ -128,7 +128,8 @@ private:
         }
         EventLog::Event event = log_[log_.size() - 1];
         const auto of_first = log_.fields_of(log_.size() - 1);
-        // The fields of the first event. The string holds the text of a counting field.
+        // The fields of the first event, each with its value as text. The text is needed for the
+        // text fields in `run.counting`, which contain a number that grows by one with each event.
         std::vector<std::pair<EventLog::Field, std::string>> fields;
         for (const EventLog::Field& each : of_first)
             fields.emplace_back(each, log_.to_text(each.value));

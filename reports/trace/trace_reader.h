@@ -13,8 +13,8 @@
 
 namespace assize::reports {
 
-/// Describes why a trace cannot be read. In line numbers, a sim::EventRun counts as one line for
-/// each of its events.
+/// Describes why a trace cannot be read. Line numbers count events, not lines of the file. The two
+/// can differ, because a sim::EventRun stores several events in one line.
 struct TraceReadError {
     enum class Cause : std::uint8_t {
         kCannotOpen,  // The file is missing or not readable.
@@ -49,8 +49,9 @@ public:
     const std::vector<Frame>& frames() const { return frames_; }
     /// Returns the compressed bytes of a frame. Frames with equal bytes have equal events.
     std::string bytes_of(std::size_t frame);
-    /// Parses the events in a frame whose ids are `wanted`, plus the first event of each
-    /// sim::EventRun. If `wanted` is empty, all events are parsed.
+    /// Parses one frame, and returns the events for whose ids `wanted` returns true. The first
+    /// event of each sim::EventRun is always included. If `wanted` is empty, all events are
+    /// returned.
     /// Fails: the frame is damaged.
     tl::expected<EventLog, TraceReadError> read(std::size_t frame,
                                                 const std::function<bool(std::uint64_t)>& wanted);

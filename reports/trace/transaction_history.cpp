@@ -69,8 +69,9 @@ void TransactionHistory::on_batch(std::size_t index) {
         begin(key, index, 0, log_.number(index, &model::BatchAppended::base).value_or(0));
 }
 
-// Ignores markers below the start of the open transaction. A follower can append an old marker
-// after the next transaction has already started on the leader.
+// Ignores a marker whose offset is below the first offset of the open transaction. Such a marker
+// belongs to an earlier transaction. A follower can append it after the leader has already started
+// the next transaction.
 void TransactionHistory::on_marker(std::size_t index) {
     const Key key{Party::kPartition, partition_of(index), producers_.transactional_id_of(index)};
     const Open* open = find(key);

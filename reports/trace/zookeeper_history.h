@@ -35,9 +35,9 @@ public:
     std::string owner_of(std::int64_t session) const;
     /// Returns true if the event applies a znode change that another server has already applied.
     bool is_repeated(std::size_t index) const { return repeated_.contains(index); }
-    /// Returns a map from receiving events to sending events. The first application of a znode
-    /// change maps to the event that sent the write. A watch notification maps to the event that
-    /// fired the watch.
+    /// Maps each event that received a ZooKeeper message to the event that sent the message. A
+    /// write counts as received when the first server applies it. A watch notification counts as
+    /// sent when the watch fires.
     const std::map<std::size_t, std::size_t>& sendings() const { return sendings_; }
 
 private:

@@ -15,9 +15,9 @@
 
 namespace assize::reports {
 
-/// Shortens the role of a witness step for display next to the step's process (`who`) and
-/// description (`line`). The process name is removed. The result is empty if the role only repeats
-/// the description.
+/// Shortens `role`, the text that says why an event is part of a witness. The role is shown next to
+/// the event's process (`who`) and description (`line`), so the process name is removed from it.
+/// The result is empty if the role only repeats the description.
 std::string role_beside(std::string_view role, std::string_view who, std::string_view line);
 
 /// Describes individual events in plain words. If an event's kind has no template (EventWords), its

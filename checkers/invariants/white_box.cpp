@@ -36,8 +36,8 @@ WhiteBox::~WhiteBox() {
 void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate) {
     zookeeper_.emplace(setup, trace_, processes_, shadows_, partitions_, violations_,
                        [this, restate = std::move(restate)](const sim::Event& event) {
-                           // Offset events do not go to the checkers, because no coordinator knows
-                           // the offsets in znodes.
+                           // Only controller decisions go to the checkers. Events about group
+                           // offsets do not, because no coordinator knows the offsets in znodes.
                            if (KafkaZnodes::is_decision(event)) router_.on_event(event);
                            if (restate) restate(event);
                        });

@@ -63,7 +63,7 @@ public:
     }
 
     /// Enables the checks for ZooKeeper instead of the checks for KRaft. KafkaZnodes translates
-    /// znode changes into events, and `restate` receives each such event after this object.
+    /// znode changes into events. Each such event goes first to this object, and then to `restate`.
     /// Requires: This object has not received any event yet, and `setup` outlives this object.
     void use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate = {});
     /// Returns true if the checkers must ignore this event, because they get the same information

@@ -47,7 +47,8 @@ void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<S
     if (turns.empty() || first > 0) add(nullptr, false, first);
     for (std::size_t i = 0; i < turns.size(); ++i) {
         const bool is_last = i + 1 == turns.size();
-        // The next turn replaced this position before any record was delivered.
+        // A turn is a change of the consumer's position. Skip this turn if the next turn came
+        // before any record was delivered.
         if (!is_last && turns[i + 1].index == turns[i].index) continue;
         // If a consumer seeks just before it loses the partition, the seek does not show the
         // position of the group.
@@ -72,8 +73,8 @@ const Stretch* GroupPartition::stretch_with(std::size_t read_span, std::int64_t 
     const Stretch* found = nullptr;
     for (const std::uint32_t number : stretches_of[read_span]) {
         const Stretch& each = stretches[number];
-        // Search the earlier stretches too, because an application may process a record after the
-        // consumer's position was moved back.
+        // An application may process a record after the consumer's position was moved back. The
+        // record may therefore belong to an earlier stretch, and not to the latest one.
         if (each.first_delivered > before && found) break;
         if (!found || (offset >= each.begin && offset < each.end)) found = &each;
     }

@@ -18,7 +18,7 @@ struct Stretch {
     std::uint32_t read_span_index;  // An index into GroupPartition::read_spans.
     /// The change of position that started this stretch. Null if it is unknown.
     const state::ReadSpan::Turn* turn = nullptr;
-    /// True if another position was set just before this stretch, and was out of range.
+    /// True if the consumer first tried another starting position, which was out of range.
     bool replaces_turn = false;
     sim::EventId began;  // The event at which the consumer got its starting position.
     /// The first delivery of a record, or `began` if no record was delivered.
@@ -54,9 +54,9 @@ struct GroupPartition {
     std::set<std::int64_t> undecided = {};
     /// True if the group's consumers do not receive the records of aborted transactions.
     bool reads_committed = false;
-    /// The event since which the group should have read the partition. It is set if the group got
-    /// its first position only in a later generation, through auto.offset.reset=latest. It is empty
-    /// if the group had a position from its first generation.
+    /// Set if the group started to read late. This means that the group had no position in its
+    /// first generation, and got one later through auto.offset.reset=latest. The value is the event
+    /// from which the group should have been reading the partition.
     std::optional<sim::EventId> due_since = std::nullopt;
 
     /// Returns the latest stretch of a read span that contains `offset` and started before the

@@ -33,8 +33,8 @@ namespace assize::checkers::state {
 /// its sends. The event producer_batch_sent has both, so it connects the two views. The value of a
 /// record identifies its send. If a leader changes a batch (LogAppendTime), the event
 /// batch_appended gives the original checksum. If that checksum is missing, the ledger relies on
-/// acknowledged offsets and delivered records. The outcome of a send that has neither remains
-/// unknown.
+/// acknowledged offsets and delivered records. If a send was then neither acknowledged nor
+/// delivered, its outcome remains unknown.
 ///
 /// Time is linear in the number of records. Memory is linear in the number of batches and distinct
 /// keys. Each record of a batch adds a few bytes (see PackedVector).
@@ -105,12 +105,13 @@ public:
     const ReadSpans& read_spans() const { return read_spans_; }
     const Commits& commits() const { return commits_; }
     const Transactions& transactions() const { return transactions_; }
-    /// Returns the index of all records, which is built at the first call. After that call, the
-    /// ledger must not receive more events, unless the call was made after begin_provisional().
+    /// Returns the index of all records. The first call builds the index, and afterwards the ledger
+    /// must not receive more events. To read the index during a run, use begin_provisional().
     const RecordIndex& record_index() const;
 
-    /// Between these two calls, the ledger can be read although the run has not ended. The ledger
-    /// must not receive events in that time. end_provisional() discards the record index.
+    /// Between begin_provisional() and end_provisional(), the ledger can be read although the run
+    /// has not ended. The ledger must not receive events in that time. end_provisional() discards
+    /// the record index.
     /// Requires: sees_nodes() must be true.
     void begin_provisional() { is_provisional_ = true; }
     void end_provisional();

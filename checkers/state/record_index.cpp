@@ -177,8 +177,8 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     const WrittenBatch& batch = logs_.written()[number];
     OffsetRow row = offsets_[batch.partition].get(offset);
     const bool read = row.fate == OffsetFate::kRead;
-    // A batch that was truncated before it was committed does not replace a different record that a
-    // consumer read at this offset.
+    // A consumer may have read a different record at this offset. Keep that record in the row if
+    // log truncation removed this batch before it was committed.
     const bool is_other = row.seen != kNoEvent && send.known() && send != row.send;
     const bool was_committed = batch.committed != kNoEvent || batch.cut == kNoEvent;
     if (!is_other || batch.survives || was_committed) {
@@ -272,9 +272,10 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     });
 }
 
-/// Marks the records that compaction deleted because of a committed batch that was lost afterwards.
-/// The lost batch can be a later record with the same key, the commit marker of that later record,
-/// or the abort marker of the deleted record.
+/// Marks records that compaction deleted on the basis of a committed batch that was later lost. For
+/// example, record 2 has the same key as record 1, so compaction deletes record 1. A fault then
+/// loses record 2. The lost batch can also be the commit marker of record 2, or the abort marker of
+/// record 1.
 void RecordIndex::settle_compacted_before_loss(std::uint32_t partition, const LostMarkers& lost) {
     std::set<std::uint32_t> replaced_keys;
     for (std::size_t number = logs_.written().size(); number-- > 0;) {
@@ -322,8 +323,8 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
             if (offset > next) holes_.push_back({partition, next, offset});
             next = offset + 1;
         }
-        // A control record keeps its fate even if it was deleted, because consumers never receive
-        // it.
+        // A control record stays kControl even if it was deleted. Its deletion does not matter,
+        // because consumers never receive control records.
         if (row.fate == OffsetFate::kRead || row.fate == OffsetFate::kControl) return;
         const bool is_beyond = last && offset >= last->final_end && row.fate == OffsetFate::kUnread;
         if (!is_beyond && offset >= start) return;
@@ -345,8 +346,9 @@ void RecordIndex::settle_locations() {
         const WrittenBatch* batch =
             location.written == kNoNumber ? nullptr : &logs_.written()[location.written];
         const bool seen_by_all = batch && batch->committed != kNoEvent;
-        // If this batch was lost and another batch took its offset, compaction removed the other
-        // batch's record. The lost record must not count as deleted.
+        // This batch may have been lost, and another batch may have taken its offset. If compaction
+        // then emptied the offset, it removed the other batch's record. The record of this batch
+        // still counts as lost, and not as deleted.
         const bool is_displaced =
             batch && !batch->survives && row->written != kNoNumber &&
             logs_.written()[row->written].survives &&

@@ -68,7 +68,8 @@ struct OffsetRow {
     /// True for an expired tombstone, which compaction may delete although no later record has its
     /// key.
     bool is_expired_tombstone = false;
-    /// True if compaction deleted the record because of a batch that was lost later.
+    /// True if compaction deleted the record on the basis of a later batch, and that later batch
+    /// was then lost. For example, the later batch had a newer value for the same key.
     bool compacted_before_loss = false;
     /// True if the log cleaner of some replica may have removed the record.
     bool compacted_elsewhere = false;
@@ -209,9 +210,9 @@ private:
     const Logs& logs_;
     const ReadSpans& read_spans_;
     std::vector<std::size_t> base_;  // For each producer, the index of its first send.
-    /// The latest location of each send, at the position index_of(send). If a send has no location,
-    /// its entry has no partition. Earlier locations are stored after the entries of all sends. The
-    /// records of one partition may be far apart in this vector.
+    /// The locations of all sends. The first part of the vector has the latest location of each
+    /// send, at index_of(send). An entry without a partition means that the send has no location.
+    /// The second part has the earlier locations. The records of one partition may be far apart.
     PackedVector<RecordLocation> locations_ = PackedVector<RecordLocation>(32);
     std::vector<OffsetMap<OffsetRow>> offsets_;
     std::vector<const ReadSpan*> final_;  // The final read of each partition.

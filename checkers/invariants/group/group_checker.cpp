@@ -79,9 +79,9 @@ void GroupChecker::violate(Invariant invariant, const Group& group, std::string 
 // --- States and generations.
 
 void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
-    // If the first record of a new classic group is rejected, the coordinator drops the group
-    // without emitting an event. The group's first join phase can end before the rejection if
-    // group.initial.rebalance.delay.ms is short.
+    // A coordinator may fail to write the first record of a new classic group. The coordinator then
+    // drops the group without emitting an event. By that time, the group may have reached
+    // generation 1, if group.initial.rebalance.delay.ms is short.
     // Source: GroupMetadataManager.classicGroupJoinToClassicGroup,
     // CoordinatorRuntime.failCurrentBatch.
     const bool may_be_unwritten =
@@ -143,9 +143,10 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
     if (!group.just_replaced.empty()) ids.push_back(std::exchange(group.just_replaced, {}));
     const auto removed = group.removed.find(fact.member);
     if (removed != group.removed.end()) {
-        // A removed id can return in two cases. With the new protocol, consumers choose their own
-        // ids and keep them. In a classic group, a static member gets its old id back if the record
-        // with its new id is not committed.
+        // The id of a removed member can return in two cases. With the new protocol, consumers
+        // choose their own ids and keep them. In a classic group, a static member gets a new id
+        // when it rejoins. If the record with the new id is not committed, the member gets its old
+        // id back.
         const bool is_reverted = ids.size() >= 2 && ids[ids.size() - 2] == fact.member;
         if (group.is_classic() && !is_reverted) {
             violate(Invariant::kUniqueMemberIds, group, "a new id for a member that joins again",
@@ -153,7 +154,8 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
         }
         group.removed.erase(removed);
     }
-    // In generation 0, an earlier member with this instance id may belong to a dropped group.
+    // The coordinator may have silently dropped an earlier group with this id, because it could not
+    // write that group's first record. Forget that group's member with this instance id.
     if (group.is_classic() && fact.generation == 0 && !fact.instance.empty()) {
         std::erase_if(group.members,
                       [&](const auto& each) { return each.second.instance == fact.instance; });
@@ -170,8 +172,8 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
 }
 
 void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
-    // If the replaced member was loaded from the log, the checker does not learn its instance id
-    // until its successor is added.
+    // The checker does not know the instance id of a member that was loaded from the log. Keep the
+    // member id until the next GroupMemberAdded event supplies the instance id.
     if (fact.reason == MemberRemoval::kReplaced) group.just_replaced = fact.member;
     group.members.erase(std::string(fact.member));
     group.removed.insert_or_assign(std::string(fact.member), violations_.event());

@@ -34,9 +34,10 @@ OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
     return logs_[partition->second];
 }
 
-/// Updates a group's pending offsets when its coordinator has a new epoch. A coordinator that never
-/// learned of the leaders in between gets the new epoch without reloading its log. That log is
-/// missing the records of those leaders.
+/// Updates a group's pending offsets when the group's coordinator has a new epoch. For example,
+/// broker 1 leads in epoch 1, and broker 2 leads in epoch 2 without broker 1 noticing. Broker 1 is
+/// then elected in epoch 3, and does not reload its log. The records of epoch 2 are missing from
+/// that log.
 void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
     const auto pending = pending_.find(group);
     if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
@@ -96,8 +97,8 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     std::erase_if(found->second.present, is_decided);
 }
 
-/// Records a marker that a replaced coordinator wrote. The marker takes effect if that
-/// coordinator's replica becomes the leader again.
+/// Remembers a transaction marker from a coordinator that has already been replaced. The marker
+/// takes effect only if that coordinator's broker becomes the leader again.
 void OffsetsChecker::decide_in_old_log(const model::PendingOffsetsDecided& fact) {
     const std::string group(fact.group);
     std::vector<Pending> open = pending_[group].present;

@@ -16,11 +16,11 @@
 
 namespace assize::checkers {
 
-/// Checks two rules about committed offsets. First, an OffsetFetch with requireStable returns no
-/// offset for a partition that has a pending offset in an open transaction. Second, a coordinator
-/// that has loaded its partition of __consumer_offsets has as many committed offsets as the records
-/// in that log imply. An offset in a transaction counts as committed once the commit marker is
-/// written.
+/// Checks two rules about committed offsets. First, an OffsetFetch with requireStable must return
+/// no offset while the partition has a pending offset in an open transaction. Second, a coordinator
+/// must load the right number of committed offsets from __consumer_offsets. The checker computes
+/// that number from the records in the log. An offset in a transaction counts as committed once the
+/// commit marker is written.
 ///
 /// Memory: 24 bytes for each committed offset, and 90 more bytes if it is in a transaction.
 class OffsetsChecker {

@@ -108,9 +108,9 @@ void ControllerChecker::note_committed(std::int64_t begin, Run run) {
     committed_.insert_or_assign(begin, run);
 }
 
-/// Returns true if a record from a different epoch is known to be committed at `offset`. The
-/// decision at that offset then had no effect, because it came from a controller that had already
-/// been replaced.
+/// Returns true if the committed record at `offset` is known to have an epoch other than `epoch`.
+/// In that case, the controller of `epoch` was replaced before its own record at `offset` was
+/// committed. That controller's decision had no effect.
 bool ControllerChecker::was_replaced(std::int64_t offset, std::int32_t epoch) const {
     const auto after = committed_.upper_bound(offset);
     if (after == committed_.begin()) return false;

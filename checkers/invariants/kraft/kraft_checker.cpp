@@ -63,8 +63,10 @@ void KraftChecker::lost_synced(std::int32_t node) {
     nodes_[node].leader.reset();  // The node may also have forgotten its leader.
 }
 
-/// Returns true if the node is still forgetful, and clears that state if the node has recovered. A
-/// node that knows the leader of an epoch does not vote in that epoch.
+/// Checks whether a node is still forgetful, which means that it has not recovered from a loss of
+/// synced data. A recovered node has all committed records again, and can no longer vote in an
+/// epoch in which it may have voted before. A node cannot vote in an epoch whose leader it knows.
+/// Clears `forgetful_up_to` if the node has recovered. Returns true if the node is still forgetful.
 bool KraftChecker::is_forgetful(std::int32_t id) {
     Node& node = nodes_[id];
     if (!node.forgetful_up_to) return false;
@@ -127,8 +129,9 @@ void KraftChecker::on(const KraftStarted& fact) {
     check_snapshot_at_log_start(fact.node);
 }
 
-/// Takes the epoch, vote and leader from the file that the node found at startup. The node may have
-/// crashed after it replaced the file, but before it emitted the event for that change.
+/// Takes the epoch, vote and leader from the quorum-state file that the node found at startup.
+/// These values may be new to the checker, because a node can crash between writing the file and
+/// emitting the event for that write.
 void KraftChecker::learn_stored(const KraftStarted& fact, Node& node) {
     const KraftElectionStored found{.node = fact.node,
                                     .epoch = fact.stored_epoch,
@@ -362,8 +365,8 @@ void KraftChecker::check_committed(std::int32_t id, std::int64_t from, std::int6
 
 void KraftChecker::check_leader_completeness(std::int32_t id) {
     const Node& node = nodes_[id];
-    // A leader that was paused while later epochs started may be missing the records of those
-    // epochs.
+    // Only records from epochs before the leader's own epoch are required. The leader may have been
+    // paused while newer leaders committed more records.
     std::int64_t end = 0;
     for (const auto& [epoch, committed] : committed_by_) {
         if (epoch < node.epoch) end = std::max(end, committed);
@@ -386,7 +389,8 @@ bool KraftChecker::holds(const Node& node, std::int64_t end) const {
 
 void KraftChecker::check_majority_holds_committed(std::int32_t about) {
     if (committed_end_ == 0) return;
-    // A forgetful voter is counted, because it may have had the records before it lost data.
+    // A voter that lost synced data ("forgetful") counts as having the records, because it may have
+    // had them before the loss.
     const auto holders = std::count_if(voters_.begin(), voters_.end(), [&](std::int32_t voter) {
         return holds(nodes_[voter], committed_end_) || is_forgetful(voter);
     });

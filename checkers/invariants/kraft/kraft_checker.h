@@ -63,8 +63,8 @@ private:
     struct Node {
         bool is_voter = true;
         bool started = false;  // True if the node has ever started.
-        /// False between loading the log and the start of the node. During this time, the node may
-        /// have a snapshot that it stored just before it stopped and never reported.
+        /// True if `snapshots` is complete. False from the loading of the log until the node has
+        /// started, because the node may have stopped between storing a snapshot and reporting it.
         bool are_snapshots_known = false;
         model::KraftRole role = model::KraftRole::kUnattached;
         std::int32_t epoch = 0;
@@ -73,9 +73,9 @@ private:
         std::optional<model::KraftElectionStored> stored;
         bool writable = false;
         Log log;
-        /// The records that the last truncation removed, and their end offset. The records come
-        /// back if a crash interrupts the truncation. The LogChecker verifies that they come back
-        /// in no other case.
+        /// The records that the last truncation removed, and their end offset. A crash during the
+        /// truncation can restore these records. The LogChecker verifies that nothing else restores
+        /// them.
         Log truncated;
         std::int64_t truncated_end = 0;
         std::int64_t log_start = 0;

@@ -173,7 +173,8 @@ void IndexChecker::on(const TimestampLookedUp& fact, const ReplicaRef& replica_r
     if (!log || !is_judged(replica_ref) || log->files.known_from() > fact.log_start) return;
     // The log start offset or the log end may have changed during the search.
     const bool moved = replica_ref.replica && replica_ref.replica->log_start != fact.log_start;
-    // Kafka searches only one segment, even if the matching records are below the log start offset.
+    // Kafka searches only the first segment that has a matching timestamp. It does not try the next
+    // segment, even if all matches in the first one are below the log start offset.
     const auto segment = log->files.segment_with_time(fact.timestamp_ms);
     const LogFiles::Batch* first =
         segment ? log->files.find_time(fact.timestamp_ms, fact.log_start, *segment) : nullptr;

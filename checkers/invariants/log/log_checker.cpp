@@ -93,8 +93,8 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
     }
 }
 
-/// Treats the offsets that a follower skipped as copied if compaction had removed them from the
-/// leader's log. The follower will never receive these records.
+/// Handles a follower that skips offsets because compaction has removed them from the leader's log.
+/// The follower will never receive these records, so the checker treats them as copied.
 void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     if (fact.base <= replica.end || fact.base > replica_ref.partition.cleaned_end) return;
@@ -104,7 +104,7 @@ void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) 
     if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end, fact.base);
 }
 
-/// Checks that a batch that a follower copied equals the batch that its epoch's leader wrote.
+/// Checks that a follower's copy of a batch equals the original batch that the leader wrote.
 void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     const WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
     if (written.forked_from && fact.base >= *written.forked_from) return;
@@ -174,9 +174,9 @@ void LogChecker::on(const TruncationDecided& fact, ReplicaRef replica_ref) {
 }
 
 /// Returns the end offset of the batches that remain after a truncation at `cut_at`. If `cut_at` is
-/// inside a batch, the truncation removes the whole batch. In a compacted log, it is possible that
-/// no batch remains at all, even below the log start offset. The log start offset can then
-/// decrease.
+/// inside a batch, the truncation removes the whole batch. Returns 0 if `cut_at` is in the
+/// compacted part of the log, because compaction may have left no batch below `cut_at`. In that
+/// case, the log start offset can decrease.
 std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std::int64_t cut_at) {
     if (cut_at <= replica_ref.replica.cleaned_end) return 0;
     const auto epoch = replica_ref.replica.runs.epoch_at(cut_at - 1);
@@ -293,8 +293,8 @@ void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
     replica.move_log_start(fact.to);
-    // A node deletes the start of its metadata log only after it has its own snapshot. The deletion
-    // therefore does not count as a removal of records and their epochs.
+    // `removed` lists the offsets whose epochs a replica may have forgotten. The metadata log needs
+    // no such list, because a node deletes only records that its own snapshot covers.
     if (replica_ref.partition.label != kMetadataLabel)
         replica_ref.partition.removed.add(fact.from, fact.to);
     check_bounds(replica_ref);
@@ -399,8 +399,8 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     if (replica_ref.partition.label == kMetadataLabel && !replica.gaps.empty()) {
         left = std::min(left, replica.gaps.front().begin);
     }
-    // The damage can be in deleted records. These records come back after a restart if the new log
-    // start offset was not durable.
+    // The log may be empty if the damage is below the log start offset. A restart brings deleted
+    // records back if the log start offset was not durable, and recovery then finds the damage.
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
     const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
@@ -411,8 +411,8 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
 }
 
 /// Notes that a replica has lost its records from offset `from` onward. If the replica leads again
-/// in the same epoch, it may write different records at the same offsets. A controller that lost
-/// its whole log has also lost its epoch, and starts again at epoch 1.
+/// in the same epoch, it may write different records at the same offsets. Earlier epochs can be
+/// reused too, because a controller that lost its whole log starts again at epoch 1.
 void LogChecker::fork(const ReplicaRef& replica_ref, std::int64_t from) {
     const auto note = [from](WrittenInEpoch& written) {
         written.forked_from = std::min(written.forked_from.value_or(from), from);

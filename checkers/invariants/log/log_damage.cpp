@@ -28,8 +28,8 @@ std::optional<std::int64_t> segment_of(std::string_view path) {
     return parsed.ec == std::errc() ? std::optional(base) : std::nullopt;
 }
 
-/// Returns true if a broker does not need this file, because the broker can rebuild the file from
-/// the records or has already deleted it.
+/// Returns true if the loss of this file is harmless. Either the broker can rebuild the file from
+/// the records, or the file is already marked as deleted.
 bool is_expendable(std::string_view path) {
     for (const std::string_view suffix :
          {".index", ".timeindex", ".txnindex", ".snapshot", ".deleted"}) {
@@ -160,7 +160,8 @@ void LogDamage::lose_power(const ReplicaRef& replica_ref) {
     if (undoes_truncation || leaves_gap) lower(replica_ref.log.undone_from, from);
     if (from >= std::max(replica_ref.shadow.end, durable_end)) return;
     lower(replica_ref.log.lost_from, from);
-    // A restart resets the recovery point, but records whose sync had no effect stay at risk.
+    // The last argument says whether synced records may be lost. The recovery point alone cannot
+    // tell, because a restart resets it. So the end offset of the last load is checked too.
     hit(replica_ref, from,
         from < durable_end || (has_records && from < replica_ref.log.loaded_end));
 }
@@ -231,8 +232,9 @@ void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view p
     });
 }
 
-/// Handles a sync that worked. Such a sync also writes the data of earlier syncs that had no
-/// effect. For the sync of a directory, `path` is empty, and all directories count as synced.
+/// Handles a successful sync. If the disk ignored earlier syncs of the same file, their data is now
+/// durable too. An empty `path` means that a directory was synced. In that case, all directories of
+/// the logs on this host count as synced.
 void LogDamage::on_sync(sim::HostId host, std::string_view path) {
     for_logs_with(host, path, [&](const ReplicaRef& replica_ref) {
         std::erase_if(replica_ref.log.unsynced, [&](const auto& entry) {
@@ -262,8 +264,8 @@ void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit vis
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists || processes_.node(model::BrokerId(broker)).host != host) continue;
             Log& log = logs_[{partition.number, broker}];
-            // A checkpoint file affects all logs in its directory, and so does that directory
-            // itself.
+            // `all` is the broker's log directory, such as "/data". All logs in it depend on that
+            // directory and on its checkpoint files.
             const std::string_view all = parent_of(log.directory);
             const bool has_it = path.empty() || path == log.directory || path == all ||
                                 parent_of(path) == log.directory ||

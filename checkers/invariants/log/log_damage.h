@@ -127,8 +127,8 @@ private:
     const IndexChecker& indexes_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
-    /// The host and directory of each log that is being created and whose topic id is not synced. A
-    /// broker sets a log aside if the log has no topic id.
+    /// The host and directory of each new log whose topic id is not synced yet. If a power failure
+    /// loses the topic id, the broker sets the log aside.
     std::set<std::pair<std::optional<sim::HostId>, std::string>> without_topic_id_;
     std::set<std::int32_t> had_failed_directory_;  // Broker ids.
     std::uint64_t now_ = 0;                        // The id of the current event.

@@ -10,7 +10,7 @@ namespace assize::checkers {
 
 namespace {
 
-// The time that a broker's logs may take to use a new setting after the broker has applied it.
+// After a broker has applied a new setting, its logs may still use the old value for this long.
 constexpr sim::Duration kSettling = sim::Duration::seconds(10);
 
 /// Parses the value of a limit. Returns std::nullopt for -1, which means unlimited.
@@ -115,8 +115,8 @@ void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) 
     applied.end = fact.end;
 }
 
-/// Returns true if the broker applied this znode change so long ago that its logs no longer use the
-/// old value.
+/// Returns true if enough time has passed since the broker applied this znode change. After that
+/// time, the broker's logs no longer use the old value.
 bool RetentionSettings::has_settled(const Change& change, std::int32_t broker,
                                     sim::Instant at) const {
     const auto applied = znodes_.find({broker, change.topic});
@@ -138,7 +138,8 @@ void RetentionSettings::apply(const Change& change, std::string_view topic, Limi
         }
     } else if (change.topic.empty() && change.value) {
         // The default for all topics has changed. The checker does not know whether this topic
-        // overrides the default, so it uses the value that allows more deletions.
+        // overrides the default. Of the old and the new value, it uses the one that allows more
+        // deletions.
         const auto number = limit_of(value);
         if (change.key == "log.retention.ms") limits.ms = lower_of(limits.ms, number);
         if (change.key == "log.retention.bytes") limits.bytes = lower_of(limits.bytes, number);

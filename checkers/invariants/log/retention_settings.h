@@ -79,8 +79,8 @@ private:
     const sim::Trace& trace_;
     std::vector<Change> changes_;  // By offset.
     std::map<std::int32_t, Applied> applied_;
-    /// The time at which a broker first applied each zxid. The outer key is the broker and
-    /// Change::topic. Used only with ZooKeeper.
+    /// The time at which a broker first applied each zxid. The outer key is the pair of broker id
+    /// and topic name (empty for the defaults). Used only with ZooKeeper.
     std::map<std::pair<std::int32_t, std::string>, std::map<std::int64_t, sim::Instant>> znodes_;
     std::map<std::int32_t, sim::HostId> host_of_;  // By broker.
     std::map<sim::HostId, Clock> clocks_;          // By host.

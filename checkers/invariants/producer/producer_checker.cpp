@@ -133,9 +133,9 @@ void ProducerChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) 
 
 // --- Rebuilt states ------------------------------------------------------------------------
 
-/// Removes the batches above `end` from the known state. Compaction retains each producer's last
-/// batches, because they determine the producer's state. If a truncation removes these batches, any
-/// earlier batch may be missing.
+/// Removes the batches above `end` from the known state. Compaction keeps a producer's last
+/// batches, but may delete its earlier ones. A truncation may then remove those last batches.
+/// Afterwards, the checker cannot rely on any of the producer's batches in the compacted part.
 void ProducerChecker::cut(Known& known, std::int64_t end) {
     for (auto& [id, producer] : known.producers) {
         producer.history.cut(end);
@@ -158,8 +158,8 @@ void ProducerChecker::begin_rebuild(Log& log, const ReplicaRef& replica_ref) {
     open_.insert(replica_ref.key);
 }
 
-/// Called at a point where the log must already have reported its rebuilt state. If no report has
-/// arrived, the rebuilt state has no producers.
+/// Finishes the check of a rebuild. A log reports its rebuilt state immediately, but only if the
+/// state has producers. If no report has arrived by now, the rebuilt state is therefore empty.
 void ProducerChecker::settle(const ReplicaRef& replica_ref) {
     if (open_.empty()) return;
     Log* const log = find(replica_ref);

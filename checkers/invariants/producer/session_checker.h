@@ -32,8 +32,8 @@ private:
         Session session;
         sim::EventId event;
     };
-    /// The number of a partition's batches that are in flight to the broker that the producer last
-    /// sent a batch to.
+    /// The broker that received the producer's latest batch for a partition, and the number of that
+    /// partition's batches in flight to this broker.
     struct ToLeader {
         std::int32_t broker;
         std::int32_t batches = 0;

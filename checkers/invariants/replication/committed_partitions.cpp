@@ -119,8 +119,8 @@ void CommittedPartitions::check_reassignment(const Partition& before, const Part
         are_apart(now.replicas, old.removing) && includes(now.replicas, old.adding);
     if (!completed) return;
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
-    // If the same change also has an unclean election, the election overwrites the ISR that
-    // completed the reassignment. The previous ISR is accepted in that case.
+    // One change can both complete the reassignment and hold an unclean election. The election
+    // overwrites the ISR, so the checker also accepts the previous ISR in that case.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
     violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                     fmt::format("all of {} in sync when the reassignment ends", list(awaited)),

@@ -23,10 +23,11 @@ struct UndetectedDivergence {
         kEmptyEnd,
         /// The replica kept divergent records, because the leader had deleted those offsets.
         kDeletedEpoch,
-        /// The replica deleted its divergent records, so no epoch mismatch made it truncate.
+        /// The replica deleted its own divergent records. It therefore saw no epoch mismatch with
+        /// the leader, and did not truncate its log.
         kDeletedDivergence,
-        /// The replica kept divergent records, because compaction kept its leader from ever
-        /// receiving those offsets.
+        /// The replica kept divergent records, because its leader had no records at those offsets.
+        /// Compaction had removed these records before the leader could copy them.
         kCompactedEpoch,
         /// The replica's leader lost records, and continued to write in the same epoch.
         kReusedEpoch,
@@ -49,17 +50,18 @@ struct Loss {
     enum class Cause : std::uint8_t {
         kNone,             // Nothing allows the loss.
         kUncleanElection,  // The new leader was neither in the ISR nor in the ELR.
-        /// The new leader was in the ELR, but the previous leader did not wait for it.
+        /// The new leader was in the ELR, but the previous leader had committed records without
+        /// waiting for that replica.
         kStaleMinIsr,
         kAllLost,  // Faults removed records from the logs of all members of the ISR and the ELR.
         kMetadataLost,  // The quorum had lost committed metadata, so the ISR may be wrong.
         /// The new leader's log may differ from the committed records, and Kafka has not noticed.
         kUndetectedDivergence,
-        /// A fault removed records from the new leader. The broker stayed in the ISR because no
-        /// controller noticed its restart. This happens only with ZooKeeper.
+        /// A fault removed records from a broker. No controller noticed the broker's restart, so
+        /// the broker stayed in the ISR and was elected. This happens only with ZooKeeper.
         kUnnoticedRestart,
-        /// A fault removed records from the new leader. The broker joined the ISR through a request
-        /// from before the fault. This happens only with ZooKeeper.
+        /// A fault removed records from a broker. A request from before the fault then added the
+        /// broker to the ISR, and the broker was elected. This happens only with ZooKeeper.
         kStaleIsrExpansion,
         /// A change to a reassignment deleted the logs of all ISR members. This happens only with
         /// ZooKeeper.
@@ -75,8 +77,8 @@ struct Loss {
     std::vector<sim::EventId> because = {};  // The election or the faults that caused the loss.
     std::optional<UndetectedDivergence> difference = std::nullopt;
     std::vector<std::int32_t> struck = {};  // The brokers that lost the records because of faults.
-    /// The event that created a new partition with the same name after the topic was deleted. The
-    /// loss does not excuse any missing record after this event.
+    /// Set if the topic was deleted and created again. The value is the event that created the new
+    /// partition. After that event, this loss no longer excuses missing records.
     std::optional<sim::EventId> ended_at = std::nullopt;
 
     bool is_legal() const { return cause != Cause::kNone; }

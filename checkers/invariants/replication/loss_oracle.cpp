@@ -112,8 +112,8 @@ std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionS
     const auto missing =
         partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start,
                                         std::min(shadow->end, ghost.committed_end));
-    // A log also must not end within a range of removed records, because their offsets would be
-    // reused.
+    // Removed (deleted or compacted) records were ignored above. They do count if they are beyond
+    // the end of the log, because the replica would reuse their offsets as a leader.
     return missing
                ? missing
                : ghost.committed.first_missing_in(shadow->runs, shadow->end, ghost.committed_end);
@@ -137,8 +137,9 @@ std::int64_t LossOracle::committed_end(const PartitionShadow& partition) const {
     return partition.number < ghosts_.size() ? ghosts_[partition.number].committed_end : 0;
 }
 
-/// Notes whether all eligible replicas are tainted, which allows a loss (rule O2). The loss stays
-/// allowed until the next replica becomes the leader, even if the logs change before then.
+/// Notes whether faults may have removed records from all eligible replicas. If so, a loss is
+/// allowed (rule O2 in loss_oracle.h). The loss stays allowed until the next replica becomes the
+/// leader, even if the logs change before then.
 ///
 /// If a broker that was not eligible has been elected, damage to that broker's log does not allow a
 /// loss. Only the replicas that were eligible before the election count.
@@ -149,7 +150,8 @@ void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& 
         if (!is_tainted(partition, broker)) return;
         all.emplace(broker, ghost.tainted.at(broker));
     }
-    // An ISR change that was already in flight can add another member later.
+    // Merge with the earlier result, because an ISR change that was in flight may have added
+    // another eligible replica since then.
     if (!ghost.all_lost) ghost.all_lost.emplace();
     ghost.all_lost->merge(all);
 }

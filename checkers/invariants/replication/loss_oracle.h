@@ -91,8 +91,9 @@ public:
     /// Sets the trackers of known bugs. If they are not set, no loss is attributed to a known bug.
     void set_trackers(CauseTrackers& trackers) { trackers_ = &trackers; }
 
-    /// Called if the configuration enables eligible leader replicas. A record must then survive as
-    /// long as any replica that must be eligible has the record.
+    /// Called if the configuration enables eligible leader replicas (ELR). The oracle then works
+    /// out by itself which replicas belong in the ELR. A record must survive while any of them has
+    /// it.
     void enable_elr() { has_elr_ = true; }
     /// Called if the cluster uses ZooKeeper. In that mode, the controller does not check the broker
     /// epochs in an ISR change (KIP-903). It also does not know about broker restarts from before
@@ -119,7 +120,7 @@ public:
     void commit(const PartitionShadow& partition, std::int32_t leader, std::int64_t to);
     /// Called when a replica becomes the leader in a higher epoch than any leader before. Returns
     /// the committed records that the replica is missing, or std::nullopt if it has them all. If
-    /// only a part of the loss is allowed, returns the part that is not allowed.
+    /// only a part of the loss is allowed, the result describes only the remaining, forbidden part.
     std::optional<Loss> on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                       std::int32_t leader_epoch, sim::EventId at);
     /// Called when a replaced leader acknowledges a record because a fetch arrived late. Returns
@@ -163,12 +164,13 @@ public:
     /// Returns true if an unclean election ended this leader epoch. The epoch's leader may not know
     /// about the election yet.
     bool was_uncleanly_replaced(const PartitionShadow& partition, std::int32_t leader_epoch);
-    /// Returns the first offset that may be lost in a partition, such as "orders-0", although no
-    /// new leader has revealed the loss yet. There is such an offset if faults have hit all members
-    /// of the ISR and the ELR, and no replica has become the leader since.
+    /// Returns the first offset that may be lost in a partition, such as "orders-0". This function
+    /// covers the time after faults have hit all members of the ISR and the ELR, and before the
+    /// next leader starts. Only that leader's log will show what is really lost.
     std::optional<std::int64_t> may_be_gone_from(std::string_view partition) const;
-    /// Returns the controller's decision that allows a loss with this cause. Returns std::nullopt
-    /// if there is no such decision, or if a replica has become the leader since.
+    /// Returns the event of the controller's decision that allows a loss with this cause. Returns
+    /// std::nullopt if there is no such decision, or if a new leader has started after the
+    /// decision.
     std::optional<sim::EventId> may_lose_since(std::string_view partition, Loss::Cause cause) const;
     /// Returns the offset of the first damaged record on the disk of a replica.
     std::optional<std::int64_t> damaged_at(std::string_view partition, std::int32_t broker) const;
@@ -200,8 +202,8 @@ private:
         EligibleReplicas elr;
         Brokers leader_isr;
         Taints tainted;
-        /// The tainted ISR members whose loss of records the controller has not noticed. Used only
-        /// with ZooKeeper.
+        /// The ISR members that may have lost records in a fault without the controller noticing.
+        /// Used only with ZooKeeper.
         std::map<std::int32_t, Loss::Cause> overlooked;
         /// The ISRs that the leader has proposed, keyed by the partition epoch that they are based
         /// on.

@@ -59,11 +59,12 @@ bool LossOracle::is_from_outside(const Ghost& ghost, const PartitionState& state
 }
 
 /// Returns true if `state` is a valid election of the last known leader (KIP-966). The controller
-/// elects that broker when the ISR and the ELR are empty, except for a broker that is just leaving.
-/// The last known leader has all committed records that faults did not remove.
+/// holds this election when the ISR and the ELR are empty. The previous state may still list one
+/// broker that is just leaving the ELR. The last known leader has all committed records, unless
+/// faults removed them.
 ///
-/// The controller may be wrong about the ELR and about the last leader. The election is therefore
-/// not valid if an untainted replica should be in the ELR.
+/// The oracle does not trust the controller's ELR or its last known leader. The election is not
+/// valid if a replica belongs in the ELR and has lost no records in a fault.
 bool LossOracle::may_elect_last_leader(const PartitionShadow& partition,
                                        const PartitionState& state) {
     const Ghost& ghost = ghost_of(partition);
@@ -93,7 +94,8 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
     if (known) {
         if (known->deletes_logs && may_lose_since(partition.label, known->cause)) return;
         note_unclean(known->cause, known->from);
-        // The leader of this state may still start to lead before its log is deleted.
+        // The elected broker may briefly lead with a complete log before the log is deleted. The
+        // loss must therefore stay allowed for the next leader epoch too.
         if (known->deletes_logs && state.leader) ++ghost.last_unclean_epoch;
         return;
     }
@@ -112,8 +114,9 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     const auto deleted = shadows_.last_deletion_named(topic_of(partition.label));
     if (!ghost.in_force && deleted) {
         for (Loss& loss : losses_) {
-            // A broker may start to lead after the topic was deleted. If metadata was lost, the
-            // deletion may have been undone, so the loss from such an election still applies.
+            // The topic was created again, so the losses of the deleted topic end here. There is
+            // one exception. If metadata was lost, the deletion may have been undone. A loss then
+            // stays valid if its leader started after the deletion.
             const bool is_of_deleted = !metadata_lost_ || loss.elected_at < *deleted;
             if (loss.is_in(partition.label) && is_of_deleted) loss.ended_at = state.decided_at;
         }

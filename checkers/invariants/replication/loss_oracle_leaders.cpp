@@ -72,13 +72,15 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         ghost.all_lost = Taints{{leader, taint}};
     }
     const std::optional<Unclean> unclean = ghost.unclean;
-    // A broker may start to lead after a later election has already replaced it.
+    // This broker may be starting late, after an unclean election has already replaced it. In that
+    // case, keep `unclean` for the winner of that election.
     if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
     const auto old_leader = std::exchange(ghost.latest_leader, leader);
     ghost.is_led_from_outside = false;
     ghost.late_end = std::min(ghost.late_end, log_end);
-    // Even if a fault removed only deleted records, their offsets will be reused.
+    // The fault may have removed only records that were already deleted. That still counts as a
+    // loss, because the new leader will reuse their offsets.
     if (!missing && all_lost && all_lost->contains(leader)) {
         const std::int64_t from = std::max(log_end, all_lost->at(leader).from);
         if (from < ghost.committed_end) missing = from;
@@ -94,7 +96,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         if (all_lost) note_uncommitted_loss(partition, std::move(loss), *all_lost);
         return std::nullopt;
     }
-    // The first records that differ do not count as missing if compaction has removed them.
+    // The logs may already differ below `missing`, because `missing` ignores records that
+    // compaction has removed.
     const auto differs =
         log ? log->runs.first_conflict_with(ghost.committed, log_end) : std::nullopt;
     ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
@@ -119,7 +122,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     return missing ? std::optional(losses_.back()) : std::nullopt;
 }
 
-/// Notes that the leader in `loss` may be missing records that a replaced leader can still commit.
+/// Notes a possible future loss. The new leader in `loss` may be missing records that are not
+/// committed yet. The old leader can still commit these records, and they are then lost.
 void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss loss,
                                        const Taints& all_lost) {
     const auto taint = all_lost.find(loss.leader);
@@ -231,10 +235,10 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
          .because = {*metadata_lost_}});
 }
 
-/// Called for each new leader after committed metadata was lost. A starting broker may apply its
-/// own old copy of the metadata. The broker may then lead in an epoch that has ended, or in an old
-/// version of a topic that was created again. In addition, a controller that has forgotten an
-/// election gives the same epoch to another broker.
+/// Called for each new leader after committed metadata was lost. Records can then be lost in two
+/// ways. First, a starting broker may apply its own old copy of the metadata. It then leads in an
+/// epoch that has ended, or leads a topic that has since been recreated. Second, a controller may
+/// have forgotten an election, and may give the same leader epoch to another broker.
 void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                                           const model::BecameLeader& fact, sim::EventId at) {
     const Ghost* latest = latest_ghost(partition.label);
@@ -256,8 +260,10 @@ void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                        .because = {*metadata_lost_}});
 }
 
-/// Handles a broker that starts to lead after the winner of a later unclean election has already
-/// started. The loss from that election also includes the records that this broker acknowledges.
+/// Handles a leader that starts late. For example, broker 1 is elected, but does not learn of it
+/// yet. Broker 2 then wins an unclean election and starts to lead. Only now does broker 1 start to
+/// lead, in its outdated epoch. The records that broker 1 acknowledges will be lost, so this
+/// function extends the loss of the unclean election to include them.
 void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
                                          const model::BecameLeader& fact) {
     for (Loss& loss : losses_) {

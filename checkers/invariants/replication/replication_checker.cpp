@@ -68,8 +68,8 @@ void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::Par
     }
 }
 
-/// Checks that no replica leaves the ELR while it must be eligible. The loss oracle covers the case
-/// of a replica that never enters the ELR.
+/// Checks that the controller does not remove a replica that still belongs in the ELR. The loss
+/// oracle covers the other error, in which the controller never adds the replica to the ELR.
 void ReplicationChecker::check_elr(const PartitionShadow& partition,
                                    const LossOracle::PartitionState& before) {
     const LossOracle::PartitionState& now = *losses_.in_force(partition);
@@ -121,10 +121,10 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
         replica_ref.ghost.latest_leader = replica_ref.broker;
     } else if (replica.role == Role::kNone &&
                (is_overlooked || losses_.is_loss_legal(replica_ref.partition))) {
-        // A restarted broker leads in its old epoch again if the controllers lost their log or did
-        // not notice the restart. The broker may also just not have applied newer metadata yet. In
-        // that case, it counts as the leader only if the newer metadata also names it as the
-        // leader.
+        // A restarted broker is leading in an old epoch. This happens if the controllers lost their
+        // log or did not notice the restart. It also happens if the broker has not applied the
+        // newest metadata yet. In that last case, the broker is checked as a new leader only if the
+        // newest metadata names it as the leader too.
         const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
         const bool is_replaced = in_force && in_force->leader_epoch > epoch &&
                                  !(is_overlooked && in_force->leader == replica_ref.broker);
@@ -323,12 +323,12 @@ bool ReplicationChecker::was_struck_since_fetch(const ReplicaRef& replica_ref,
     return damage_.struck_at(replica_ref.partition, follower) > sent_after;
 }
 
-/// Returns true if the follower's replica is not the replica that is in the leader's ISR. This
-/// happens if a reassignment removes a broker and adds it again. The new replica cannot be elected
-/// until it has caught up.
+/// Returns true if the follower's replica was replaced without the leader knowing. This happens if
+/// a reassignment removes a broker and adds it again. The leader's ISR then still refers to the old
+/// replica. The new replica cannot be elected until it has caught up.
 ///
-/// A replica counts as new if it is outside the ISR in a later epoch, and its log was created or
-/// loaded after the leader took over.
+/// A replica counts as new under two conditions. The controller's ISR of a later leader epoch does
+/// not contain the replica. Also, its log was created or loaded after `leader` took over.
 bool ReplicationChecker::has_new_replica(const ReplicaRef& replica_ref, const Replica& leader,
                                          std::int32_t follower) const {
     const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
@@ -360,8 +360,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     if (replica.role != Role::kLeader) return;
     const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
     if (replica.epoch == ghost.latest_epoch) {
-        // A retry of committed records is acknowledged, even if faults have removed the records
-        // since.
+        // A producer may retry records that are already committed. The leader acknowledges the
+        // retry, even if faults have since removed these records from followers.
         const bool was_committed = end <= losses_.committed_end(replica_ref.partition);
         check_covered(replica_ref, replica, begin, end,
                       was_committed ? struck_since(replica_ref, replica.since) : Brokers());
@@ -369,7 +369,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         return;
     }
     if (losses_.was_uncleanly_replaced(replica_ref.partition, replica.epoch)) return;
-    // A retry of committed records is acknowledged at once, even if another broker leads now.
+    // A producer may retry records that are already committed. Even a replaced leader may
+    // acknowledge such a retry at once.
     const auto uncommitted =
         runs.first_missing_in(losses_.committed(replica_ref.partition), begin, end);
     if (!uncommitted) return;
@@ -379,8 +380,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         losses_.is_tainted(replica_ref.partition, ghost.latest_leader)) {
         return;
     }
-    // A fault may have removed the records from the latest leader after its election. This applies
-    // even if that leader is no longer eligible.
+    // Skip the check if a fault hit the latest leader after its election, because the fault may
+    // have removed the records. It does not matter whether that leader is still in the ISR or ELR.
     const sim::EventId elected = ghost.leaders.at(ghost.latest_epoch).said_at;
     if (damage_.struck_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
     if (const auto missing =

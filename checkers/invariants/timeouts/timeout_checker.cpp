@@ -373,8 +373,8 @@ void TimeoutChecker::check_members(Process& node) {
 // --- Open transactions ---------------------------------------------------------------------
 
 /// Tracks the open transactions of a coordinator. A state change takes effect in the coordinator
-/// only if its write succeeds. The checker ignores a transaction that another coordinator started,
-/// because its start time comes from a different clock.
+/// only if the change is written successfully. The checker ignores a transaction that another
+/// coordinator started, because the transaction's start time comes from a different clock.
 void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& duties) {
     if (const auto* changed = event.as<TransactionStateChanged>()) {
         Transaction& transaction =

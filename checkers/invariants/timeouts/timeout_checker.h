@@ -26,8 +26,8 @@ namespace assize::checkers {
 /// a quorum or a network that a fault has disabled. The checker examines a node when the node
 /// receives a message, because the message shows that the node is running.
 ///
-/// An injected delay inside a node extends a timeout only if the code that checks or renews the
-/// timeout passes through the delay point.
+/// A scenario can inject delays at certain points in a node's code. Such a delay extends a timeout
+/// only if it holds up the code that checks or renews that timeout.
 /// Source: docs/kafka/invariants.md#timeouts.
 class TimeoutChecker {
 public:
@@ -125,8 +125,7 @@ private:
         bool has_disk_fault = false;
         std::map<model::DelayPoint, Delayed> delayed;
 
-        /// Returns `time`, or the end of the last wait at any of these delay points if that is
-        /// later.
+        /// Returns the later of two times: `time`, and the end of the last wait at any of `points`.
         sim::Instant after_delays(sim::Instant time,
                                   std::initializer_list<model::DelayPoint> points) const;
     };

@@ -15,9 +15,9 @@ bool writes_in_transaction(const BatchAppended& fact) {
     return fact.transactional && !fact.control && fact.producer_id;
 }
 
-/// Returns true if the batch comes from a leader that has been replaced. Such a leader may append
-/// records for a transaction that it verified earlier, but that has ended since. These records
-/// cannot be committed, and the broker will truncate them.
+/// Returns true if the batch comes from a leader that has been replaced. Such a leader may have
+/// verified a transaction earlier, and may still append its records after the transaction has
+/// ended. These records cannot be committed, and the broker will truncate them.
 bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& partition) {
     const auto has_later = [&](const auto& by_epoch) {
         return by_epoch.upper_bound(fact.leader_epoch) != by_epoch.end();
@@ -69,8 +69,9 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
         open->last_epoch = epoch;
         return;
     }
-    // The log may continue the old transaction or start a new transaction. In both cases, a
-    // transaction is open from this batch onward.
+    // If `open` is set here, the broker may have forgotten that transaction. This batch then either
+    // continues it or starts a new one. In both cases, a transaction is open from this batch
+    // onward.
     const bool may_continue = open != nullptr;
     if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
     forget_committed(transactions, replica_ref);
@@ -135,8 +136,9 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
         {is_begun ? unstable->began : sim::EventId(0)});
 }
 
-/// The check uses the current state of the log. If a transaction is open now and started below the
-/// position, it was also open when the broker looked up the position.
+/// The broker looked up the position some time ago, but the check uses the current state of the
+/// log. This is safe. If a transaction started below the position and is still open, it was also
+/// open at the time of the lookup.
 void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& event) {
     const auto& fact = *event.as<ConsumerPositionSet>();
     if (!setup_ || !event.emitter || fact.reason != PositionReason::kReset) return;
@@ -148,8 +150,8 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
     if (partition.leaders.empty()) return;
     const std::int32_t leader = partition.leaders.rbegin()->second;
     const auto log = logs_.find({partition.number, leader});
-    // The response may have come from any replica, and that replica's log start offset may be
-    // inside a transaction.
+    // Skip the check if the position may be the log start offset of some replica. A log start
+    // offset is allowed to be inside a transaction, and any replica may have sent the response.
     const auto has_deleted = [&](const auto& replica) {
         return replica.second.log_start >= fact.position_after.value();
     };
@@ -169,8 +171,8 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
 
 // --- Truncation.
 
-/// Compaction may remove the records of a transaction. If a truncation later removes the marker,
-/// the transaction does not necessarily become open again.
+/// Forgets the transactions whose markers are committed, because compaction may have removed their
+/// records. Such a transaction need not become open again if a truncation removes its marker.
 void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replica_ref) {
     const auto log = logs_.find(replica_ref.key);
     if (log != logs_.end()) forget_committed(log->second, replica_ref);

@@ -60,8 +60,9 @@ public:
         /// True once the marker has been below the high watermark, even if a follower's high
         /// watermark decreases later.
         bool is_stable = false;
-        /// True if the log may have forgotten this transaction, because the log rebuilt its state
-        /// after the transaction's first record was deleted.
+        /// True if the broker may have forgotten this transaction. This happens if the
+        /// transaction's first record is deleted, and the broker then rebuilds its producer state
+        /// from the log.
         bool may_be_gone = false;
 
         bool is_open() const { return marker == kNoMarker; }

@@ -116,11 +116,12 @@ void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
     if (leads) state.committed_end = std::max(state.committed_end, fact.to);
 }
 
-/// Returns the high watermark that the marker for a decision must be below, or 0 if it is unknown.
+/// Returns the high watermark of a partition. The marker for `decision` must be below this offset.
+/// Returns 0 if the high watermark is unknown, or if no marker is required.
 ///
-/// A coordinator skips partitions that are not in its metadata, and sends markers without a topic
-/// id. If the topic was created again, a marker is therefore required only if the coordinator knew
-/// the new partition before the decision.
+/// A topic that was deleted and created again needs special care. A coordinator sends no markers to
+/// partitions that are missing from its metadata, and its markers have no topic id. So a marker is
+/// required only if the coordinator knew the new partition before the decision.
 std::int64_t TransactionChecker::end_for_marker(const std::string& partition, const Step& decision,
                                                 const sim::Event& completion) const {
     const auto topic = deleted_topics_.find(topic_of(partition));
@@ -204,15 +205,16 @@ void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Even
     if (!is_replaced) check_step(known, now, fact.from, event);
     std::vector<Step>& steps = is_replaced ? known.steps.absent : known.steps.present;
     if (steps.size() >= kStepsKept) {
-        // If a coordinator cannot commit, all its changes start from the same state, so that state
-        // is kept.
+        // Drop an old state, but keep the state that this change starts from. While a coordinator
+        // cannot commit its records, each new change starts from that same state.
         const auto is_origin = [&](const Step& each) {
             return each.state == state_before(fact.from);
         };
         const bool is_needed =
             is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
         const auto oldest = steps.begin() + (is_needed ? 1 : 0);
-        // The next coordinator may continue from any state whose successor is not committed.
+        // Drop the state only if the state after it is committed. Otherwise, the next coordinator
+        // may still continue from the older state.
         if (std::next(oldest)->written_at < committed_end(known.log)) steps.erase(oldest);
     }
     steps.push_back(std::move(now));
@@ -296,9 +298,10 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 
 // --- Markers.
 
-/// Checks that the markers match the coordinator's decision. The decision may also be one that a
-/// new coordinator found in its log. The coordinator sends the markers for such a decision without
-/// waiting for the high watermark, even if it has already been replaced.
+/// Checks that the markers match the decision to commit or abort. Normally, the decision must be
+/// committed first. However, a new coordinator may find a decision in the log that it loads. It
+/// then sends the markers without waiting for the high watermark, even if another coordinator has
+/// already replaced it.
 void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
@@ -425,7 +428,9 @@ std::optional<std::string> TransactionChecker::why_not_open(std::int64_t produce
 bool TransactionChecker::has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const {
     const auto decisions = decisions_.find(producer_id);
     if (decisions == decisions_.end()) return false;
-    // A replaced coordinator may have bumped the epoch in a decision that was truncated.
+    // Several decisions can have this producer epoch, because log truncation may have removed the
+    // record of an earlier decision. The checker does not know which decision the marker belongs
+    // to, so all of them must have increased the epoch.
     bool is_raised = false;
     for (const Decision& each : decisions->second) {
         if (each.epoch != marker_epoch) continue;

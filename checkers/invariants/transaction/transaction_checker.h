@@ -19,8 +19,8 @@
 
 namespace assize::checkers {
 
-/// A label for one event in the explanation of a violation. The event is the state change after
-/// which the partition is no longer part of an open transaction.
+/// A label for one event in the explanation of a violation. At that event, the coordinator's state
+/// changed so that the partition was no longer part of an open transaction.
 inline constexpr std::string_view kBatchIsLateFromHere =
     "from here on the leader has to refuse the batch";
 
@@ -56,7 +56,8 @@ public:
     /// Returns the event of the producer's last state change that is in the log, or event 0 if
     /// there is no such change.
     sim::EventId last_change(std::int64_t producer_id) const;
-    /// Returns true if the decision for a marker with this epoch increased the producer's epoch.
+    /// Returns true if the coordinator increased the producer epoch to `marker_epoch` when it
+    /// decided to commit or abort the transaction.
     bool has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const;
 
     using Partitions = std::set<std::string, std::less<>>;
@@ -72,8 +73,9 @@ public:
         std::int64_t producer_id;
         std::int64_t producer_epoch;
         std::int32_t coordinator_epoch;
-        /// The epoch that the coordinator had when it decided. It is lower than `coordinator_epoch`
-        /// if the coordinator wrote the record just before it reloaded its state.
+        /// The coordinator epoch in which the change was decided. It can be lower than
+        /// `coordinator_epoch`, because a re-elected broker writes in its new epoch before it has
+        /// reloaded its state.
         std::int32_t decided_in;
         std::int64_t written_at;
         Partitions partitions;
@@ -120,8 +122,8 @@ private:
     struct NewPartition {
         std::int64_t committed_end = 0;
         sim::EventId marker_in_old{0};  // The last marker that a leader of the deleted topic wrote.
-        /// For each process and incarnation, the first event that shows that its metadata contains
-        /// the partition.
+        /// For each broker process and incarnation, the first event at which the broker is known to
+        /// have the partition in its metadata.
         std::map<std::pair<sim::ProcessId, std::uint32_t>, sim::EventId> known_since = {};
     };
     struct NewTopic {

@@ -20,8 +20,8 @@ void ControlChecker::on_event(const Events& event) {
     } else if (const auto* handled = event.as<ControlRequestHandled>()) {
         on(*handled, broker);
     } else if (const auto* applied = event.as<LeaderAndIsrHandled>()) {
-        // A leader keeps its role and its version if a request names a new leader that is not
-        // alive.
+        // Track only requests that make this broker the leader. If a request names another leader
+        // that is not alive, the broker keeps its role and its znode version.
         if (applied->error != "NONE" || applied->leader != applied->broker) return;
         Replica& replica = broker.partitions[label_in(*applied)];
         replica.version = applied->partition_epoch;
@@ -56,7 +56,8 @@ void ControlChecker::on_process(const Events& event, Broker& broker) {
         broker.id = changed->broker;
         broker.is_running = changed->to == BrokerState::kRunning;
     } else if (broker.id < 0) {
-        // A client's exit, such as the final reader's, must not give the brokers more time.
+        // Ignore client processes, such as the final reader. Otherwise, a client's exit would
+        // update `changed_at_`, and the brokers would get more time to agree with the znodes.
         return;
     } else if (event.as<sim::ProcessDied>()) {
         broker = {};
@@ -195,8 +196,8 @@ void ControlChecker::add_disagreements(const std::string& name, const Broker& br
             const std::string label = fmt::format("{}-{}", topic_name, index);
             const auto found = broker.partitions.find(label);
             Replica replica = found == broker.partitions.end() ? Replica() : found->second;
-            // A role from before the partition's first state belongs to an earlier topic with this
-            // name.
+            // If the broker took its role before the partition's first state was written, the role
+            // belongs to an earlier topic with this name.
             if (replica.role_taken_at < partition.states.front().written_at) replica.leader.reset();
             const bool has_role = broker_lists::contains(partition.replicas, broker.id);
             const bool is_role_wrong = has_role && replica.leader != leader;

@@ -364,8 +364,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
         fact.reason = kElectedByOperator;
     }
-    // A change to a deleted topic is dated to the deletion. With a later date, the checkers would
-    // attribute the change to a new topic with the same name.
+    // If the topic is deleted, report the change as if it had happened at the deletion. Otherwise,
+    // the checkers would attribute the change to a new topic with the same name.
     const auto deleted_at = topics_.at(topic).deleted_at;
     being_committed_ = &partition;
     partitions_.commit({.state = fact,

@@ -63,8 +63,8 @@ public:
         std::map<std::int32_t, Partition> partitions = {};
         /// The event that requested the topic's deletion.
         std::optional<sim::EventId> deleted_at = std::nullopt;
-        /// The topic ids that clients other than brokers wrote over the topic's id. Each id maps to
-        /// the first write of that id.
+        /// The topic ids with which tools (clients that are not brokers) overwrote the topic's id.
+        /// Each id maps to the event that first wrote it.
         std::map<std::string, sim::EventId> ids_by_tools = {};
     };
     struct Election {

@@ -211,8 +211,8 @@ void Linearizability::see(std::int64_t id, Session& session, std::int64_t zxid) 
     });
 }
 
-/// Registers the watch of a read. If the read was stale, the transaction that fires the watch may
-/// already be committed.
+/// Registers the watch that a read request sets. The read may have returned stale data. In that
+/// case, a transaction that is already committed may fire the watch.
 void Linearizability::set_watch(const ZnodeRead& fact, Session& session) {
     const Watched what = fact.op.starts_with("getChildren") ? Watched::kChildren : Watched::kData;
     const Watch watch(fact.path, what);

@@ -57,8 +57,8 @@ private:
         std::int32_t last_applied_xid = 0;
         std::int64_t seen = 0;  // The highest zxid that the client has seen in a response.
         sim::EventId seen_at{0};
-        /// The watches that have fired but that the client has not been notified of yet. Each watch
-        /// maps to the zxid of the transaction that fired it.
+        /// The fired watches whose notifications have not reached the client yet. Each watch maps
+        /// to the zxid of the transaction that fired it.
         std::map<Watch, std::int64_t> due = {};
     };
 

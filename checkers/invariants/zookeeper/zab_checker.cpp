@@ -177,8 +177,8 @@ void ZabChecker::on(const ZabSyncBegan& fact, Server&) {
     servers_[fact.follower].awaits_snapshot |= fact.kind == ZabSyncKind::kSnap;
 }
 
-/// The snapshot may be older than the history that it replaces. The leader then sends the remaining
-/// transactions.
+/// Handles a server that replaces its data with a snapshot from the leader. The snapshot may be
+/// older than the server's own data, because the leader sends the newer transactions afterwards.
 void ZabChecker::on(const ZabSnapshotInstalled& fact, Server& server) {
     if (!includes(committed_, fact.zxid) && !follows_from_lost_data(fact.leader)) {
         violate(Invariant::kZabAppliesInOrder, fact.server, "a snapshot of committed transactions",

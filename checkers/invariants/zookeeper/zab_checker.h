@@ -37,8 +37,8 @@ public:
     /// Returns the number of leaders that were missing committed transactions when they were
     /// established.
     std::int32_t setbacks() const { return setbacks_; }
-    /// Returns the last zxid of the latest leader that setbacks() counts, at the time when that
-    /// leader was established.
+    /// Returns the zxid from which ZooKeeper continued after the latest setback. A setback is the
+    /// establishment of a leader that is missing committed transactions.
     std::int64_t restart() const { return restart_; }
     /// Returns the election in which ZooKeeper lost committed transactions because of a fault.
     /// Returns std::nullopt if there was no such election.
@@ -92,8 +92,8 @@ private:
     void check_kept(std::int32_t id, std::int64_t zxid);
     /// Returns true if a history contains a transaction.
     bool includes(std::int64_t history, std::int64_t zxid) const;
-    /// Returns true if a forgetful server explains what the leader did. In that case, also records
-    /// the loss of metadata.
+    /// Checks whether a forgetful server explains what the leader did. If so, records the loss of
+    /// metadata and returns true.
     bool follows_from_lost_data(std::int32_t leader);
     void violate(Invariant invariant, std::int32_t id, std::string expected, std::string observed,
                  std::vector<sim::EventId> witnesses = {});

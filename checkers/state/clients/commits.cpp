@@ -7,9 +7,9 @@
 namespace assize::checkers::state {
 namespace {
 
-/// Returns the record that a successful response acknowledges, or null. Several requests may have
-/// the same offset. A coordinator commits their records in order, so only the first unacknowledged
-/// record is certain to be committed.
+/// Returns the record in `written` that a successful response to `request` acknowledges, or null.
+/// Several records may commit the same offset. A coordinator commits its records in order, so the
+/// response proves only that the earliest unacknowledged one is committed.
 CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
     CommittedOffset* found = nullptr;
     for (auto it = written.rbegin(); it != written.rend(); ++it) {
@@ -37,7 +37,8 @@ const CommitRequest* Commits::OfPartition::request_of(const CommittedOffset& off
     for (const CommitRequest& request : requests) {
         if (request.began > offset.written) break;
         if (request.offset != offset.offset || request.refused()) continue;
-        // A former owner of the partition may try to commit the same offset without success.
+        // Prefer a request from the same generation as the written offset. A former owner of the
+        // partition may have tried to commit the same offset without success.
         const bool is_surer = found && found->generation == offset.generation;
         if (!is_surer || request.generation == offset.generation) found = &request;
     }

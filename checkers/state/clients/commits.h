@@ -28,13 +28,14 @@ public:
         std::vector<CommitRequest> requests = {};   // In the order in which they began.
         std::vector<CommittedOffset> written = {};  // In the order in which they were written.
 
-        /// Returns the last offset that was written before `event`, or null. Skips offsets that
-        /// were truncated before `event` and never acknowledged.
+        /// Returns the last offset that was written before `event`, or null. Skips an offset if it
+        /// was never acknowledged and log truncation removed its record before `event`.
         const CommittedOffset* in_force_at(sim::EventId event) const;
         /// Returns the request that an offset was written for, or null if it is unknown.
         const CommitRequest* request_of(const CommittedOffset& offset) const;
-        /// Returns true if the consumer requested `offset` before it sent `other`, but the
-        /// coordinator wrote `offset` only after `other` was sent.
+        /// Returns true if these three steps happened in this order. A consumer sent the request to
+        /// commit `offset`. The same consumer sent the request `other`. The coordinator wrote
+        /// `offset`.
         bool is_overtaken(const CommittedOffset& offset, const CommitRequest* other) const;
     };
 
@@ -96,8 +97,8 @@ private:
     /// Returns true if a later coordinator of the group loaded a log without this record.
     bool is_truncated(std::string_view group, std::int32_t coordinator_epoch,
                       std::int64_t written_at) const;
-    /// Returns true if the log that contains `marker` has a record of an earlier epoch at the
-    /// position where `offset` was written.
+    /// Returns true if the record of `offset` is missing from the log that contains `marker`. The
+    /// sign for this is that the log has a record from an earlier epoch at the same position.
     bool is_displaced(const CommittedOffset& offset,
                       const model::PendingOffsetsDecided& marker) const;
     OfPartition& of(std::string_view group, std::string_view partition);

@@ -44,7 +44,7 @@ struct Send {
     std::uint32_t batch = kNoNumber;
     std::uint32_t index_in_batch = 0;
     std::uint32_t incarnation = 0;  // The incarnation of the producer's process.
-    /// The first send of this record, if the application sent it again after a failure.
+    /// If the application sent this record again after a failure, the number of the original send.
     std::uint32_t repeats = kNoNumber;
     /// An index into Transactions, or kNoNumber if the send is not transactional.
     std::uint32_t transaction = kNoNumber;
@@ -69,7 +69,8 @@ struct SendRun {
 /// A batch that a producer sent, in one attempt or more.
 struct SentBatch {
     std::uint32_t producer;
-    /// The first number that the partition's name had. See Names::first_of().
+    /// The partition's number in Names. If the topic was recreated, this is the number from the
+    /// first topic with that name. See Names::first_of().
     std::uint32_t partition;
     std::uint32_t crc;
     std::uint32_t records;

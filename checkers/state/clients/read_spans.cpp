@@ -27,9 +27,9 @@ void ReadSpans::on(const model::RecordDelivered& fact, const sim::Event& event) 
     check(fact, *read_span, delivery);
 }
 
-/// Copies the last position change from the span of the newest topic with this name. This is needed
-/// because a consumer keeps one position per partition name, and an older topic can reappear after
-/// metadata was lost.
+/// Copies the reader's last position change into `read_span` from the span of a newer topic with
+/// the same name. After a loss of metadata, an older topic can reappear. The consumer keeps one
+/// position per partition name, so it reads the older topic at the newer topic's position.
 void ReadSpans::take_turn_of_later_topic(ReadSpan& read_span, std::string_view name) {
     const std::uint32_t latest = current(read_span.reader, partitions_.of(name));
     if (latest == kNoNumber || &all_[latest] == &read_span) return;

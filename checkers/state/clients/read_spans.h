@@ -59,8 +59,8 @@ private:
     /// returns the partition in which the send was written at `offset`.
     std::uint32_t partition_of(std::string_view name, std::int64_t offset, SendRef send) const;
     ReadSpan& begin(const sim::Event& event, std::uint32_t reader, std::uint32_t partition);
-    /// Returns the latest read span that delivered the record at `offset`, which is now being
-    /// processed. Returns `current` if no span delivered the record.
+    /// Called when the application processes the record at `offset`. Returns the latest read span
+    /// that delivered this record, or `current` if no span delivered it.
     ReadSpan& processed_by(ReadSpan& current, std::int64_t offset);
     std::uint32_t& current(std::uint32_t reader, std::uint32_t partition);
     void check(const model::RecordDelivered& fact, const ReadSpan& read_span,

@@ -192,8 +192,8 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
     if (partitions_.has_renewed()) {
         for_each_send_in(batches_[best], [&](std::uint32_t, std::uint32_t number) {
             sends.update(number, [&](Send& send) {
-                // If the send was already acknowledged, a late duplicate does not move it to
-                // another topic with the same name.
+                // Choose the partition that has the record at the acknowledged offset. A late
+                // duplicate of the batch may have gone to another topic with the same name.
                 send.partition = partition;
                 send.partition = partition_at(send, send.offset);
             });
@@ -204,7 +204,8 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
 
 std::uint32_t Sends::partition_at(const Send& send, std::int64_t offset) const {
     if (send.batch == kNoNumber || batches_[send.batch].appends < 2) return send.partition;
-    // The best candidate: whether it has the record at `offset`, and its partition.
+    // The best append so far, as a pair. The first value is true if the append put the record at
+    // `offset`. The second value is the partition's number, which is higher for a newer topic.
     std::optional<std::pair<bool, std::uint32_t>> best;
     for (std::uint32_t i = batches_[send.batch].last_append; i != kNoNumber;
          i = appends_[i].before) {

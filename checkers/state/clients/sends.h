@@ -24,8 +24,8 @@ public:
           const Transactions& transactions)
         : trace_(trace), partitions_(partitions), words_(words), transactions_(transactions) {}
 
-    // The first two handlers also accept a run of several events if is_run_of_sends() is true for
-    // the run.
+    // The handlers for SendInvoked and SendEnded also accept a *run*, which is one sim::Event that
+    // stands for several consecutive events. is_run_of_sends() must be true for the run.
 
     void on(const model::SendInvoked& fact, const sim::Event& event);
     void on(const model::SendEnded& fact, const sim::Event& event);

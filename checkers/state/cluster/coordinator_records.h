@@ -13,8 +13,9 @@ namespace assize::checkers {
 
 /// Records that coordinators wrote, split by whether the log of the latest coordinator has them.
 ///
-/// An uncommitted record can be missing at one coordinator and reappear at the next coordinator.
-/// This happens if the next coordinator's replica has not truncated the record.
+/// An uncommitted record can disappear and come back. For example, broker 1 writes the record, and
+/// broker 2 then becomes the coordinator without it. If broker 1 takes over again before it has
+/// truncated its log, the record is back.
 ///
 /// `Record` must have the fields `written_at` (its offset in the log) and `coordinator_epoch`.
 template <class Record>

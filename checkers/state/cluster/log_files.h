@@ -8,7 +8,7 @@
 
 namespace assize::checkers {
 
-/// An entry of a segment's offset index. TimeMark is an entry of the time index.
+/// An entry of a segment's offset index. (TimeMark, below, is the equivalent for the time index.)
 struct OffsetMark {
     std::int64_t last_offset;
     std::int64_t position;

@@ -7,8 +7,8 @@
 
 namespace assize::checkers::state {
 
-/// The kinds of lost markers for the transaction of a batch. A marker is lost if it was committed
-/// in some log and later disappeared. After two losses, both flags may be set.
+/// Says whether a batch's transaction lost a commit marker or an abort marker. A marker is lost if
+/// it was committed in some log and later disappeared. After two losses, both flags may be set.
 struct LostEnds {
     bool commit = false;
     bool abort = false;

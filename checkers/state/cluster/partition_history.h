@@ -22,10 +22,10 @@ inline std::vector<std::int32_t> numbers_of_brokers(const std::vector<model::Bro
     return numbers;
 }
 
-/// The events of a partition since the last deletion of a topic with its name. The partition is
-/// identified by name, as clients identify it. After a loss of metadata, a new topic can replace an
-/// old topic without a deletion. The lists then continue, and the new topic's empty logs count as
-/// dropping the old records.
+/// The events of a partition, which is identified only by its name, as clients identify it. The
+/// lists start again when the topic is deleted. After a loss of metadata, a new topic can replace
+/// an old topic without a deletion. The lists then continue, and each new empty log is recorded as
+/// a Drop of the old records.
 ///
 /// Each list is ordered by time.
 struct PartitionEvents {

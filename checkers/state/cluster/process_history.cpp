@@ -7,8 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns false for the files that Kafka rebuilds or truncates if they are corrupt: indexes,
-/// snapshots of producers, and the segments of a topic.
+/// Returns true if a node cannot start while this file is corrupt. Kafka repairs the other files
+/// itself: indexes, producer snapshots, and the log segments of ordinary topics.
 bool is_needed_to_start(std::string_view path) {
     if (path.ends_with(".log")) return path.find("/__cluster_metadata-0/") != path.npos;
     return path.ends_with("/meta.properties") || path.ends_with("/partition.metadata") ||

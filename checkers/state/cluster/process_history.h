@@ -40,8 +40,8 @@ public:
                            sim::ConnectionOpened, sim::ConnectionRefused, model::BrokerStateChanged,
                            model::NodeFailed, model::BrokerRegistrationAccepted>>;
 
-    /// A broker, a controller or a ZooKeeper server. Each event field holds the last event of its
-    /// kind since the node's process was identified.
+    /// A broker, a controller or a ZooKeeper server. Each `..._at` field holds the last event of
+    /// its kind. Events are recorded only after it is known which process runs the node.
     struct Node {
         std::optional<sim::ProcessId> process;
         std::optional<sim::HostId> host;
@@ -82,7 +82,7 @@ public:
         /// True if the disk reported success for syncs that had no effect.
         bool has_false_syncs = false;
         bool has_lost_synced_data = false;  // True if the host lost power after such a sync.
-        /// The files that had a bit flipped since the last wipe and that Kafka cannot repair.
+        /// The corrupt files that Kafka cannot repair. A wipe of the disk clears this set.
         std::set<std::string> corrupt_files;
         /// The sum of the absolute sizes of all clock jumps.
         sim::Duration clock_jumps = sim::Duration::zero();

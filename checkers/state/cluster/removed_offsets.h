@@ -8,10 +8,10 @@
 
 namespace assize::checkers {
 
-/// The offsets of a partition that a replica has deleted, or never received because compaction had
-/// removed them. If this replica becomes the leader, it does not know the epochs of these offsets.
-/// Its followers may therefore keep uncommitted records at these offsets, and the logs do not have
-/// to match at them.
+/// The offsets of a partition that some replica no longer has. Either the replica deleted the
+/// records, or compaction removed them before the replica could copy them. If this replica becomes
+/// the leader, it does not know the epochs of these offsets. Its followers may therefore keep
+/// uncommitted records there, so the checkers do not compare logs at these offsets.
 /// Invariant: The ranges are half-open, are not empty, and neither overlap nor touch.
 /// Source: docs/caveats.md.
 class RemovedOffsets {
@@ -25,8 +25,8 @@ public:
     std::int64_t next_kept(std::int64_t offset) const;
     bool contains(std::int64_t offset) const { return next_kept(offset) != offset; }
 
-    /// Returns the first offset of [begin, end) that is not removed, and whose record is in
-    /// `wanted` but not in `log`.
+    /// Returns the first offset in [begin, end) whose record is in `wanted` but not in `log`.
+    /// Removed offsets are skipped.
     std::optional<std::int64_t> first_missing(const EpochRuns& wanted, const EpochRuns& log,
                                               std::int64_t begin, std::int64_t end) const;
 

@@ -63,8 +63,8 @@ struct ReplicaShadow {
     std::int64_t recovery_point = 0;
     std::vector<Gap> gaps;  // Sorted by start offset.
     /// The log as it was before a truncation that is not durable yet. A restart may restore the
-    /// truncated records. Records may return even if `runs` is empty, because the log start offset
-    /// may be above all of them.
+    /// truncated records. An empty `runs` does not rule this out, because `runs` omits the records
+    /// below the log start offset.
     struct BeforeCut {
         EpochRuns runs;
         std::int64_t end;
@@ -88,8 +88,8 @@ struct ReplicaShadow {
     void move_log_start(std::int64_t to);
     /// Returns the log end offset after a restart that finds only the records below `limit`.
     std::int64_t end_of_records_below(std::int64_t limit) const;
-    /// Returns the epoch of the last record, if any. Ignores records that a follower skipped
-    /// because they are in `removed`, although `runs` includes such records.
+    /// Returns the epoch of the last record, if any. `runs` also lists records that a follower
+    /// never received because they are in `removed`. This function ignores those records.
     std::optional<std::int32_t> last_epoch(const RemovedOffsets& removed) const;
 };
 
@@ -117,8 +117,8 @@ struct PartitionShadow {
     std::vector<Leadership> leaderships = {};           // Ordered by time.
     std::optional<Leadership> latest = {};              // The last leadership in the highest epoch.
 
-    /// Returns the records of a replica that has compacted [begin, end), as they were before the
-    /// compaction. Returns null if no replica has compacted this range.
+    /// Finds a replica that has compacted [begin, end), and returns its `runs`, which still list
+    /// the records that compaction removed. Returns null if no replica has compacted this range.
     const EpochRuns* runs_before_cleaning(std::int64_t begin, std::int64_t end) const;
     const ReplicaShadow* find(std::int32_t broker) const {
         const auto found = replicas.find(broker);

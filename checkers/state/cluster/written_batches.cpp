@@ -194,8 +194,8 @@ void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
 }
 
 /// Returns the broker whose log is used as the final log. This is normally the last leader. If that
-/// leader restarted and no replica has led since, the most up-to-date log is used instead. Records
-/// that the leader lost in the restart may still be in that log.
+/// leader restarted and no replica has led since, the leader may have lost records that other
+/// replicas still have. In that case, returns the broker with the most up-to-date log.
 std::optional<std::int32_t> Logs::final_replica(const Partition& partition) const {
     const Replica* leader = partition.log_of_leader();
     if (!leader || leader->has_led) return partition.leader();

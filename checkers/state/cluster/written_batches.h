@@ -147,12 +147,13 @@ public:
     /// Sets the state of a partition for which no broker reported events. Assumes that all
     /// deletions were legitimate, and that deletions and compaction happened before any read.
     void assume(std::uint32_t number, std::int64_t log_start, std::int64_t stable_end);
-    /// Like assume(), but records that the partition's topic was deleted. The deletion also applies
-    /// to a later topic with the same name.
+    /// Records that a partition's topic was deleted, for a run in which no broker reported events.
+    /// A later topic with the same name also counts as deleted.
     void assume_deleted(std::uint32_t number, sim::EventId event);
 
     const std::vector<WrittenBatch>& written() const { return written_; }
-    /// Returns true if the leader that wrote `batch` was missing `older` when it was elected.
+    /// Returns true if the batch `older` was missing from a leader's log at that leader's election.
+    /// The leader in question is the one that wrote `batch`.
     bool was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const;
     /// Requires: close() must have been called.
     TransactionFate fate_of(const WrittenBatch& batch) const;

@@ -43,8 +43,8 @@ private:
     Answers answers_;
 };
 
-/// Extends the description of each doubt (undecided case) about records that a consumer has not
-/// read. If the brokers still deny access to the consumer, the reason for the denial is appended.
+/// Adds an explanation to each doubt (undecided case) about unread records. If the brokers still
+/// deny access to the consumer, the explanation is the reason for that denial.
 void name_refusals(Findings& findings, const RunState& run) {
     if (!run.healing().ended) return;
     for (Violation& doubt : findings.doubts) {
@@ -119,8 +119,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
             const PartitionHistory& history = run_.partition_history();
             return history.log_of_leader(partition, model::LeaderEpoch(epoch)).epoch_at(offset);
         });
-    // The white box sees each event before this object does, because the white box subscribed
-    // first.
+    // The white box tracks the internal state of the nodes. It subscribed to the trace first, so it
+    // sees each event before this object does.
     trace_.subscribe(*this);
     add_checkers();
 }

@@ -32,9 +32,9 @@
 namespace assize::checkers {
 
 struct CheckerSetOptions {
-    /// Called once, at the first event that violates a promised guarantee without a known cause.
-    /// The callback may stop the run. It is not called for violations that only the end of a run
-    /// can show, such as a lost record.
+    /// Called once, at the first event that violates a promised guarantee. Violations with a known
+    /// cause are ignored. So are violations that only the end of a run can show, such as a lost
+    /// record. The callback may stop the run.
     std::function<void(Property)> on_violation = {};
 };
 
@@ -57,9 +57,9 @@ public:
     /// Requires: This function must be called only once, after the last event.
     Verdict finish(const std::vector<Expectation>& expectations, CaveatPolicy policy = {});
 
-    /// Returns the verdict for the events so far, and changes no state. If `earlier` is not null,
-    /// the guarantees that need a search of all records reuse their results from `earlier`. The
-    /// cost of the call then hardly depends on the number of records.
+    /// Returns the verdict for the events so far, and changes no state. Some guarantees need a
+    /// search of all records. If `earlier` is not null, their results are copied from `earlier`, so
+    /// the cost of the call hardly depends on the number of records.
     /// Requires: The call must come between two events and before finish(). RunConfig::sees_nodes
     /// must be true.
     VerdictSoFar so_far(std::vector<Expectation> expectations, CaveatPolicy policy,

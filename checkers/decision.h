@@ -23,8 +23,8 @@ public:
 
     /// Returns the verdict for one guarantee. The verdict describes the most severe violation.
     PropertyVerdict verdict_on(const Findings& findings) const;
-    /// Returns whether Kafka guarantees that this violation does not happen, taking the cause of
-    /// the violation into account.
+    /// Returns whether Kafka promises that this violation does not happen. The result depends on
+    /// the configuration and on the cause of the violation.
     Promise promise_broken_by(Property property, const Violation& violation) const;
 
 private:

@@ -53,7 +53,9 @@ std::vector<Objection> objections_to(const Verdict& verdict) {
     for (const ImpactTotal& each : verdict.run_impact.impacts) {
         if (!verdict.is_strict || each.impact > Impact::kStuck) continue;
         const PropertyVerdict* property = verdict.find(each.property);
-        // --allow makes an impact acceptable, but an expectation of the scenario does not.
+        // An impact is accepted if the user allowed its caveat with --allow. A caveat also counts
+        // as allowed if the scenario expects it, but in that case the impact still fails a strict
+        // run.
         if (property && property->choice == CaveatChoice::kAllowed &&
             !std::ranges::count(verdict.expectations, property->caveat->id, &Expectation::caveat))
             continue;
@@ -168,9 +170,9 @@ private:
         return Lead{.kind = Lead::Kind::kUndecided};
     }
 
-    /// Replaces `lead` with its cause if `lead` is only a symptom. The cause is a consumer that is
-    /// stuck for a known reason, or whose requests are rejected. Such a consumer has two usual
-    /// symptoms: its group repeats records (which Kafka allows), or a guarantee about delivery is
+    /// Replaces `lead` with its cause if `lead` is only a symptom. A consumer can be stuck for a
+    /// known reason, or its requests can be rejected. This usually has one of two symptoms. The
+    /// consumer's group repeats records (which Kafka allows), or a guarantee about delivery is
     /// undecided.
     Lead cause_of(const Lead& lead) const {
         const PropertyVerdict* symptom = lead.property;

@@ -161,9 +161,9 @@ struct PipelineSummary {
     Backlog backlog = {};
 };
 
-/// Counts the client requests that ended with one particular error, by whether they took effect. A
-/// request that definitely failed ("fail") but took effect is a violation, even if no consumer
-/// reads the record.
+/// Counts the client requests that ended with one particular error. Requests that took effect and
+/// requests that did not are counted separately. It is a violation if a request definitely failed
+/// ("fail") but took effect, even if no consumer reads the record.
 struct ErrorSummary {
     std::string request;  // "send", "commit_transaction", "abort_transaction" or "commit_offset".
     std::string error;    // Kafka's name for the error. Empty for requests that succeeded.
@@ -200,8 +200,8 @@ struct Verdict {
     RunImpact run_impact = {};
     /// Advice on how to prevent the impacts of the run, starting with the worst impact.
     std::vector<Advice> advice = {};
-    /// True if the run has a known cause that may explain any later violation anywhere in the
-    /// cluster.
+    /// True if a known cause (caveat) occurred whose effects are not limited to one part of the
+    /// cluster. That cause may explain any later violation.
     bool has_unscoped_caveat = false;
     std::vector<DeliverySummary> deliveries = {};  // The deliveries of a real application.
     std::vector<MissingCheck> missing_checks = {};
@@ -211,8 +211,8 @@ struct Verdict {
     /// necessary events. These guarantees are not in `properties`.
     std::vector<std::string> not_checked = {};
     std::vector<LimitVerdict> limits = {};
-    /// Reasons why the run cannot pass that are not about a guarantee, for example "fault 1 (crash)
-    /// never fired".
+    /// Other reasons why the run is undecided, which concern no particular guarantee. An example is
+    /// "fault 1 (crash) never fired".
     std::vector<std::string> unknowns = {};
     /// True with --strict. An impact then fails the run even if no guarantee is violated.
     bool is_strict = false;
@@ -235,12 +235,12 @@ struct Verdict {
 struct Objection {
     enum class Kind : std::uint8_t {
         kViolated,  // `property` is violated, although it was promised or expected to hold.
-        /// `expectation` is not met for another reason. `property` is null if the expectation names
-        /// no known guarantee.
+        /// `expectation` is not met, but its guarantee is not violated. `property` is null if the
+        /// expectation names no known guarantee.
         kNotAsExpected,
         kOverLimit,  // `limit` is exceeded.
-        /// The verdict is strict, and the run had `impact`. `property` explains the impact, or is
-        /// null.
+        /// The run had `impact`, which fails the run because of --strict. `property` explains the
+        /// impact, or is null.
         kImpact,
     };
     Kind kind;
@@ -258,8 +258,8 @@ std::vector<Objection> objections_to(const Verdict& verdict);
 /// checked make the run undecided even if Kafka does not guarantee that they survive.
 bool is_open(const Verdict& verdict, const PropertyVerdict& property);
 
-/// Returns the first reason why the run cannot pass even if nothing makes it fail. Returns an empty
-/// string if there is no such reason.
+/// Returns the first reason why the run is undecided, or an empty string if there is no such
+/// reason. The function does not check whether the run has also failed.
 std::string why_undecided(const Verdict& verdict);
 
 /// Sorts the guarantees, marks the expectations that are met, and sets the result. The result is

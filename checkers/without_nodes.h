@@ -25,14 +25,15 @@ public:
     WithoutNodes(const RunState& run, const Contract& contract, const Attribution& attribution)
         : run_(run), contract_(contract), attribution_(attribution) {}
 
-    /// Removes the violations that the clients' events cannot prove. These are all violations of a
-    /// guarantee that needs events from inside the nodes, and the violations about records of a
-    /// deleted topic.
+    /// Removes the violations that the clients' events cannot prove. If the guarantee needs events
+    /// from inside the nodes, all its violations are removed. Otherwise, only the violations about
+    /// records of a deleted topic are removed.
     void discard_unfounded(Findings& findings) const;
 
-    /// Returns the expectations that can be decided from the clients' events. The scenario may
-    /// expect a caveat that could not be recognised. If that caveat can explain violations that
-    /// have no known cause, the result expects those violations instead of the caveat.
+    /// Returns the expectations that can be decided from the clients' events. A scenario may expect
+    /// a caveat that only the nodes' events would show. The effects of that caveat then appear as
+    /// violations without a known cause. In that case, we expect these violations instead of the
+    /// caveat.
     /// Requires: Attribution::observe() must have been called.
     std::vector<Expectation> decidable(const std::vector<Expectation>& expectations,
                                        const std::vector<Findings>& all);

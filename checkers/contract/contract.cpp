@@ -106,9 +106,10 @@ Guarantee orderly_handover(const ConsumerSetup& consumer, const std::string& gro
     return promised(group + " commits the processed records before a partition is revoked");
 }
 
-/// Returns "not promised" if the guarantee depends on the order of commits and the group stores its
-/// offsets in ZooKeeper. Any broker writes such an offset for any client, and each broker reads the
-/// offset from its own ZooKeeper server. Returns std::nullopt in all other cases.
+/// Handles a group that stores its offsets in ZooKeeper. Any broker writes such offsets for any
+/// client, so former members are not fenced. Each broker reads from its own ZooKeeper server, so
+/// reads can be stale. For such a group, returns "not promised" if the guarantee depends on the
+/// order of commits. Returns std::nullopt in all other cases.
 std::optional<Guarantee> limit_of_offsets_in_zookeeper(Property property, const RunConfig& setup,
                                                        std::string_view group) {
     const bool needs_order =
@@ -194,8 +195,8 @@ std::optional<Guarantee> guarantee_for_producer(Property property, const Produce
 }
 
 /// Returns whether Kafka gives the guarantee for the records that a group or a pipeline processes.
-/// Returns std::nullopt if the guarantee is not about these records. A group has the guarantee if
-/// all its members have the guarantee, which depends on when each member commits.
+/// Returns std::nullopt if the guarantee is not about these records. A member's guarantees depend
+/// on when the member commits. The group has a guarantee only if all its members have it.
 /// Source: the invariants `processing_follows_commits` and `one_output_per_input`; KIP-447.
 std::optional<Guarantee> guarantee_for_group(Property property, const RunConfig& setup,
                                              std::string_view group) {

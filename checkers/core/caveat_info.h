@@ -52,7 +52,8 @@ struct CaveatInfo {
     std::string_view scenario;  // The name of a scenario in the library that shows the caveat.
 
     std::optional<CausePlace> cause_in = {};  // Set for every kKafkaBug, and for some limits.
-    /// The rest of a sentence that starts with "the Java client". Empty if `cause_in` is kNodes.
+    /// Describes what the client does, as the rest of a sentence that starts with "the Java
+    /// client". Empty if `cause_in` is kNodes.
     std::string_view client_does = {};
 
     /// Returns true if a violation with this cause leaves its guarantee undecided.
@@ -76,7 +77,7 @@ struct CaveatPolicy {
 
     Ids allowed = {};
     Ids denied = {};          // Takes precedence over `allowed` and `allows_all`.
-    bool allows_all = false;  // A hunt sets this flag, because it looks only for unknown causes.
+    bool allows_all = false;  // Set by `assize hunt`, which looks only for unknown causes.
 
     CaveatChoice choice_for(std::string_view id) const;
     bool operator==(const CaveatPolicy&) const = default;

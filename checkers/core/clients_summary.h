@@ -10,7 +10,8 @@
 
 namespace assize::checkers {
 
-/// Two consecutive steps of one instance of the application. ClientsSummary defines a step.
+/// Two consecutive steps of one instance of the application. A step is a request that changes some
+/// state, or a Fetch response that contains records.
 struct StepPair {
     std::string after;  // The API of the first step.
     std::string api;
@@ -26,8 +27,8 @@ struct RealGroup {
     /// The committed offset of each partition, by name, such as "orders-0".
     std::map<std::string, std::int64_t> committed = {};
     std::int64_t lag = 0;  // The total distance from the committed offsets to the high watermarks.
-    /// The number of records below the offsets at which the group started, for example because of
-    /// auto.offset.reset=latest.
+    /// The number of records that the group never read because it started at a later offset. This
+    /// happens, for example, with auto.offset.reset=latest.
     std::int64_t before_start = 0;
 };
 

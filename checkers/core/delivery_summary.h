@@ -10,8 +10,8 @@ namespace assize::checkers {
 /// docs/applications.md.
 /// Invariant: records = once + repeated + lost + behind + unchecked.
 struct DeliverySummary {
-    /// The input topic. If it is empty, the inputs are the IDs that the application reported as
-    /// accepted.
+    /// The input topic. Empty if the application has no input topic. In that case, the application
+    /// reports the ID of each input that it has accepted.
     std::string from;
     std::string to;  // The output topic. If it is empty, `group` only had to process the records.
     std::string group;      // group.id
@@ -26,7 +26,7 @@ struct DeliverySummary {
     std::int64_t unchecked = 0;
 
     std::int64_t extra_copies = 0;      // The number of extra copies of the repeated records.
-    std::int64_t lost_by_cluster = 0;   // The lost records whose output a broker had acknowledged.
+    std::int64_t lost_by_cluster = 0;   // Records lost after a broker acknowledged their output.
     std::int64_t without_identity = 0;  // Inputs and outputs that could not be identified.
     std::int64_t without_input = 0;     // Outputs that match no input.
     /// Sentences that describe the likely causes and how to fix them.

@@ -14,8 +14,8 @@ namespace assize::checkers {
 /// parameter type of the checker's `on_event` to decide which events the checker receives. A
 /// checker that asks for any other event type does not compile.
 ///
-/// The event can still have a type that is not listed, if a checker forwards all its events to one
-/// of its components.
+/// Note that the event can still have a type that is not in `Facts`. This happens when a checker
+/// forwards all its events to a component that handles only some of the types.
 template <class... Facts>
 class EventOf {
 public:

@@ -19,8 +19,8 @@ public:
     ///
     /// The trace can combine a series of similar events into one sim::EventRun. A checker receives
     /// the series in one call if its `bool takes_run(const sim::Event&)` returns true. Otherwise
-    /// the checker receives the events one by one. In both cases, the checkers that were added
-    /// earlier have already seen the whole series.
+    /// the checker receives the events one by one. In both cases, each checker receives the whole
+    /// series before the next checker receives any of it.
     /// Requires: The checker must outlive this object. No event must have been routed yet.
     template <class Checker>
     void add(Checker& checker) {
@@ -81,9 +81,9 @@ private:
 
     std::vector<Route> routes_;
     /// A cache of the routes for each event type, indexed by the hash of the type's name. An entry
-    /// is added at the first event of its type. The buckets are linked lists so that entries never
-    /// move. This matters because a checker may end the run, and so cause new events, while an
-    /// entry is in use.
+    /// is added at the first event of its type. A checker may end the run while an entry is in use,
+    /// which causes new events and can add entries. The buckets are linked lists, so that the entry
+    /// in use does not move.
     std::array<std::forward_list<RoutesOfKind>, 256> by_kind_;
 };
 

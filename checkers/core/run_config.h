@@ -89,9 +89,9 @@ struct MembershipSetup {
     bool is_session_timeout_valid = true;
     /// True if all assignors of the consumer are cooperative (KIP-429).
     bool is_cooperative = false;
-    /// False if the application commits offsets without their leader epoch (KIP-320). In that case,
-    /// a pipeline worker also does not save the leader epochs of its outputs, which the next owner
-    /// would use to restore its state.
+    /// False if the application commits offsets without their leader epoch (KIP-320). For a
+    /// pipeline, false also means that a worker does not save the leader epochs of its outputs. The
+    /// next owner of the partition then restores its state without these epochs.
     bool commits_leader_epoch = true;
     bool offsets_in_zookeeper = false;  // offsets.storage
 
@@ -160,8 +160,8 @@ struct NodeSetup {
     /// The settings of each topic with this node's defaults applied. Empty if the node has no
     /// settings of its own.
     std::vector<TopicSetup> topics = {};
-    /// Unset if the scenario configures the speed of the node's disk or processor, because the node
-    /// may then act arbitrarily late.
+    /// The timeouts that the node must enforce on time. Unset if the scenario configures the speed
+    /// of the node's disk or processor, because the node may then act arbitrarily late.
     std::optional<NodeTimeouts> timeouts = std::nullopt;
 
     bool operator==(const NodeSetup&) const = default;
@@ -212,7 +212,7 @@ struct RunConfig {
     std::int32_t transaction_version = 2;  // transaction.version
     bool verifies_transactions = true;     // transaction.partition.verification.enable
     std::string reader = std::string(kFinalReader);  // The consumer that performs the final read.
-    /// The time from 1 January 2026 to the start of the run.
+    /// The calendar date at which the run starts, as the time since 1 January 2026.
     sim::Duration date_shift = sim::Duration::zero();
     bool has_real_clients = false;  // Real clients emit no events about their groups.
     /// False if the checkers may use only the events that can be observed on real nodes. See

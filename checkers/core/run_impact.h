@@ -249,7 +249,8 @@ struct RunImpact {
     std::int64_t repeated = 0;   // Records that are in the log more than once.
     std::int64_t reordered = 0;  // Records that a reader received out of order.
     std::int64_t skipped = 0;    // Records that a consumer moved past without receiving them.
-    /// One entry for each DeletedUnread::limit that deleted unread records.
+    /// The records that were deleted before they were read, with one entry for each cause of
+    /// deletion.
     std::vector<DeletedUnread> deleted_unread = {};
     /// One entry for each error, sorted by number of records, largest first.
     std::vector<FailedSends> failed = {};
@@ -261,9 +262,9 @@ struct RunImpact {
     /// The longest period in which a producer had pending sends for a partition, and no send was
     /// acknowledged. Empty if no such period was longer than a second.
     std::optional<ClientOutage> longest_write_outage = std::nullopt;
-    /// The longest period in which a partition had acknowledged records for a group or consumer,
-    /// but the group or consumer received no record from it. The time that a new group waits for
-    /// its first assignment does not count. Empty if no such period was longer than a second.
+    /// The longest period in which a group or consumer received nothing from a partition, although
+    /// acknowledged records were available. The time that a new group waits for its first
+    /// assignment does not count. Empty if no such period was longer than a second.
     std::optional<ClientOutage> longest_read_outage = std::nullopt;
     std::vector<TopicImpact> topics = {};  // Sorted by name. Topics without an impact are omitted.
     /// The latency from send to acknowledgement in each period. Periods without an acknowledged
@@ -273,9 +274,9 @@ struct RunImpact {
     /// has more than 65,536 sends, only an evenly spaced sample is measured. `sends` and `worst`
     /// are then estimates.
     std::vector<LatencySummary> end_to_end = {};
-    /// The number of rebalances of each group, including the first assignment. This is the number
-    /// of generations that had members, or the number of group epochs with KIP-848. Empty if
-    /// RunConfig::sees_nodes is false.
+    /// The number of rebalances of each group, including the first assignment. For a classic group,
+    /// we count the generations that had members. For a KIP-848 group, we count the group epochs.
+    /// Empty if RunConfig::sees_nodes is false.
     std::map<std::string, std::int64_t> rebalances = {};
     Throughput throughput = {};
     std::vector<ThrottledClient> throttled = {};  // The client that waited longest comes first.

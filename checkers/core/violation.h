@@ -87,15 +87,17 @@ struct Range {
     bool operator==(const Range&) const = default;
 };
 
-/// The part of a run that a violation is about, or that a known cause has affected. An empty name
-/// or an unlimited range matches everything.
+/// A part of a run, such as a range of offsets in one partition. A scope describes where a
+/// violation happened, or what a known cause has affected. An empty name or an unlimited range
+/// matches everything.
 struct Scope {
     std::string partition = {};  // "orders-0"
     Range offsets = {};
     /// The leader epochs in which the records were written, or -1 if the epoch is unknown.
     Range leader_epochs = {};
     std::string client = {};  // The name of the client's process.
-    /// A second client that is involved in the violation. A cause may have affected either client.
+    /// A second client that is involved in the violation. A known cause can match the violation
+    /// through either `client` or `peer`.
     std::string peer = {};
     std::string group = {};
     std::string transactional_id = {};
@@ -105,8 +107,8 @@ struct Scope {
     bool operator==(const Scope&) const = default;
 };
 
-/// One case in which a guarantee does not hold, whether or not Kafka gives that guarantee with the
-/// configuration.
+/// One case in which a guarantee does not hold. Checkers report the case even if Kafka does not
+/// give that guarantee with the run's configuration.
 struct Violation {
     Anomaly anomaly;
     Scope scope;
@@ -122,9 +124,9 @@ struct Violation {
     std::string producer = {};
     /// The acks setting, if the violation depends on an acknowledgement.
     std::optional<std::int8_t> acks = std::nullopt;
-    /// The actual cause of the violation, or empty. If Kafka does not give the guarantee, the
-    /// verdict normally explains why not. This text replaces that explanation when the violation
-    /// has a different cause.
+    /// An explanation for the verdict, or empty. For a guarantee that Kafka does not give, the
+    /// verdict normally explains why Kafka does not give it. If the violation happened for a
+    /// different reason, the verdict shows this text instead.
     std::string own_cause = {};
 };
 

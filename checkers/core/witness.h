@@ -11,11 +11,11 @@
 
 namespace assize::checkers {
 
-/// The WitnessStep::role of the event at which a record was acknowledged.
+/// The label (WitnessStep::role) for the event at which a record was acknowledged.
 inline constexpr std::string_view kThePromise = "the promise";
 
-/// The WitnessStep::role of an earlier event that conflicts with the event that violated an
-/// invariant.
+/// The label (WitnessStep::role) for the earlier of two conflicting events. The later event is the
+/// one that violated an invariant.
 inline constexpr std::string_view kContradicted = "what it contradicts";
 
 inline constexpr std::size_t kMaxWitness = 7;

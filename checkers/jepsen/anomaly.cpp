@@ -97,7 +97,8 @@ void HistoryAnomaly::tell(std::string_view name, Term term) {
 
 bool HistoryFindings::is_allowed(AnomalyKind kind, Trait trait, const Setting& setting) {
     if (is_always_allowed(kind)) return true;
-    // Such cycles are searched for only if the option ww-deps is set.
+    // Cycles that depend on the order of appends are always allowed. We search for them only if the
+    // option ww-deps is set.
     if (trait == Trait::kAppendOrder) return true;
     if (setting.sub_via == SubVia::kSubscribe && is_allowed_by_subscribing(kind)) return true;
     return setting.contract && is_allowed_by(*setting.contract, kind, trait);

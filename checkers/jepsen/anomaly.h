@@ -25,9 +25,10 @@ enum class AnomalyKind : std::uint8_t {
     /// A G1c cycle that includes a real-time dependency. For example, a value was polled before it
     /// was sent.
     kG1cRealtime,
-    /// A G1a anomaly in which the reader also failed or crashed. Jepsen does not have this anomaly.
+    /// A value was polled although its send failed, as in G1a. In addition, the polling operation
+    /// failed or crashed. Jepsen does not have this anomaly.
     kAbortedReadInAbortedReader,
-    /// A message was sent after another message was acknowledged, but has a lower offset. Jepsen
+    /// Message A was acknowledged before message B was sent, but B has the lower offset. Jepsen
     /// does not have this anomaly.
     kAppendNotLinearizable,
     /// A group committed a lower offset than before. Jepsen does not have this anomaly.

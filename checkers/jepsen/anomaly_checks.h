@@ -43,12 +43,12 @@ void check_along_processes(const Logs& logs, HistoryFindings& findings);
 /// The check compares polls with the offsets that a group committed.
 ///
 /// If the history names its groups, the check uses the commit operations. Otherwise, the check
-/// assumes that each successful poll after `subscribe` has committed the messages that it returned,
-/// as in Jepsen's workload.
+/// assumes that consumers behave as in Jepsen's workload. In that workload, a subscribed consumer
+/// commits the returned messages as part of each successful poll.
 void check_groups(const Logs& logs, HistoryFindings& findings);
 
-/// Finds append-not-linearizable (not in Jepsen): a message was sent after another message was
-/// acknowledged, but has a lower offset. Jepsen classifies this case as G0-realtime and allows it.
+/// Finds append-not-linearizable (not in Jepsen): message A was acknowledged before message B was
+/// sent, but B has the lower offset. Jepsen classifies this case as G0-realtime and allows it.
 void check_append_order(const Logs& logs, HistoryFindings& findings);
 
 /// Finds G0, G1c, G0-realtime and G1c-realtime. These anomalies are cycles in which each operation

@@ -158,8 +158,9 @@ private:
         return reached_[static_cast<std::size_t>(at)];
     }
 
-    // Adds `next` to the queue. A moment (see DependencyGraph) does not make the path longer, so
-    // moments go to the front of the queue.
+    // Adds `next` to the queue. A node is either an operation or a moment (a point in time, see
+    // DependencyGraph). Only operations make the path longer, so moments go to the front of the
+    // queue.
     void reach(Node next, const Reached& at, std::size_t edge, std::size_t limit) {
         Trail& trail_here = trail(next);
         if (trail_here.round == round_) return;
@@ -310,8 +311,8 @@ public:
     }
 
 private:
-    // The nodes of the cycles that one search has reported, and the kinds of edges that the search
-    // used.
+    // The result of an earlier search. `counted` contains the kinds of edges that the search
+    // followed. `nodes` marks the nodes of the cycles that the search reported.
     struct Told {
         Dependencies counted;
         std::vector<bool> nodes;

@@ -114,8 +114,8 @@ private:
         }
     }
 
-    // Reports a message that was delivered again. A consumer must start at or after the offset that
-    // was committed when the key was assigned to the consumer.
+    // Reports a message that was delivered again. When a key is assigned to a consumer, the
+    // consumer must not start below the group's committed offset.
     void check_again(OpId op, const Polled& polled, const GroupKey& key, std::uint32_t group,
                      std::uint32_t assigned) {
         const GroupCommit* before = key.committed_before(assigned);
@@ -168,8 +168,8 @@ private:
         });
     }
 
-    // Reports the messages that a group has lost. A message is lost if its offset is between two
-    // commits of the group, no member of the group polled it, and another consumer did poll it.
+    // Reports the messages that a group has lost. We examine the messages between two committed
+    // offsets of the group. Such a message is lost if only consumers outside the group polled it.
     void check_losses(std::uint32_t group, KeyId key, GroupKey& of_group) {
         if (of_group.commits.size() < 2) return;
         std::ranges::sort(of_group.polled);

@@ -17,9 +17,9 @@ namespace assize::checkers {
 ///
 /// Every polled message is considered to be in the log, because polls must be correct even in a
 /// transaction that aborts. A sent message is considered to be in the log if its operation *must
-/// have committed*. This is the case if the operation succeeded. It is also the case if the outcome
-/// is unknown but a successful operation polled one of the sent values, because a transaction
-/// commits as a whole.
+/// have committed*. Every successful operation must have committed. An operation with an unknown
+/// outcome must have committed if a successful poll returned one of its values. This follows
+/// because a transaction commits as a whole.
 ///
 /// The *rank* of an offset is its index among the known offsets of its key, starting at 0. We use
 /// ranks because control records and compaction leave gaps between offsets.

@@ -146,8 +146,8 @@ public:
             sent_.keep(history.keys_of(op));
             return;
         }
-        // Every poll must continue where the last successful operation stopped, regardless of its
-        // own outcome, because the client seeks back after a failure.
+        // The client seeks back after a failed operation. Every poll must therefore continue where
+        // the last successful operation stopped. We check this even if the current operation fails.
         check_first(op, history.polled_by(op), polled_, AnomalyKind::kNonmonotonicPoll,
                     AnomalyKind::kPollSkip);
         if (outcome == Outcome::kOk) remember(op, history.polled_by(op), polled_);
@@ -157,8 +157,8 @@ public:
     }
 
 private:
-    // Compares the first message of each key with the position before the operation. A skip is an
-    // anomaly only if `skip` is set.
+    // Compares the operation's first message for each key with the previous position in that key. A
+    // step backwards is reported as `back`. A gap is reported as `skip`, unless `skip` is empty.
     template <class Messages>
     void check_first(OpId op, Messages messages, const ByKey<Position>& last, AnomalyKind back,
                      std::optional<AnomalyKind> skip) {
@@ -192,8 +192,8 @@ private:
     ByKey<OpId> begun_;  // The keys that the current operation has already used.
 };
 
-// A message and the operation that sent it. The search uses this type for the message that was
-// acknowledged first among the messages at higher offsets.
+// A message and the operation that sent it. While the search scans a log backwards, it uses this
+// type to remember the message with the earliest acknowledgement so far.
 struct Acknowledged {
     MessageId message;
     OpId writer;

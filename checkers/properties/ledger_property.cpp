@@ -76,7 +76,9 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
     if (location.written == state::kNoNumber) return state::kNoEvent;
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
     const state::Logs::Partition& log = ledger.logs().at(location.partition);
-    // Until a record is committed, a later leader can bring the record back.
+    // Finds the election of a leader that did not have the record. An election before the record
+    // was committed may not be final, because a later leader can bring the record back. We
+    // therefore prefer the first such election after the commit.
     sim::EventId elected = state::kNoEvent;
     for (const Leadership& each : log.leaderships()) {
         if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
@@ -84,7 +86,8 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
         elected = each.event;
         if (elected > batch.committed) break;
     }
-    // A leader that does not know that it has been replaced can write the batch after the election.
+    // The old leader may write the batch after the election, if it does not yet know that it has
+    // been replaced. In that case, we return the write.
     if (elected != state::kNoEvent) return std::max(elected, batch.written);
     const auto* deletion = log.deletion_of(location.offset);
     return deletion && batch.survives ? deletion->event : state::kNoEvent;

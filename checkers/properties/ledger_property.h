@@ -33,14 +33,15 @@ Findings check_at_most_once(const RunState& run, const GroupDelivery& groups);
 
 /// Checks delivery.exactly-once, which combines at-least-once and at-most-once. In addition, a
 /// pipeline must have exactly one committed result for each input, and the result must be
-/// consistent with all earlier inputs (`one_output_per_input`). The returned `exposure` counts
-/// sends and offsets by outcome. Each send and each offset is counted exactly once.
+/// consistent with all earlier inputs (`one_output_per_input`). In the result, Findings::exposure
+/// counts the sends and offsets by outcome. Each send and each offset is counted exactly once.
 Findings check_exactly_once(const RunState& run, const GroupDelivery& groups);
 
 /// Checks group.orderly-handover: the next owner of a partition must not repeat any record that the
-/// previous owner has processed. This applies if the previous owner gave up the partition normally,
-/// and none of its commits for the records failed or remained without a response. The guarantee is
-/// not exercised unless a member gave up a partition after processing records.
+/// previous owner has processed. We check only handovers in which the previous owner gave up the
+/// partition normally. A handover is excluded if a commit for the records failed or got no
+/// response. The guarantee is exercised only if a member gave up a partition after processing
+/// records.
 /// Source: Kafka, ConsumerRebalanceListener.onPartitionsRevoked; enable.auto.commit.
 Findings check_orderly_handover(const RunState& run, const GroupDelivery& groups);
 
@@ -74,8 +75,8 @@ Findings check_no_phantom(const RunState& run);
 Findings check_no_skip(const RunState& run);
 
 /// Checks order.offset-stable: all readers must always see the same record at a given offset of a
-/// partition. That record must also be the record for which a producer received this offset. If a
-/// topic is created again, its offsets are checked separately.
+/// partition. If an acknowledgement gave this offset to a record, the readers must see that record.
+/// If a topic is created again, its offsets are checked separately.
 /// Source: the invariant `one_record_per_offset`.
 Findings check_offset_stable(const RunState& run);
 
@@ -110,10 +111,10 @@ bool reads_committed(const RunState& run, const state::Ledger& ledger,
 
 /// Returns the scope of a transaction. Returns an empty scope if `transaction` is kNoNumber.
 Scope scope_of_transaction(const state::Ledger& ledger, std::uint32_t transaction);
-/// Returns the event after which the outcome of a transaction cannot change. This event is the end
-/// of the next committed transaction with the same transactional id, because its markers close
-/// everything that is still open. Returns the last event of the run if there is no such
-/// transaction.
+/// Returns the event after which the outcome of a transaction cannot change. We look for the next
+/// committed transaction with the same transactional id, and return the end of that later
+/// transaction. Its markers also close any earlier records that are still open. If there is no such
+/// transaction, returns the last event of the run.
 sim::EventId settled_by(std::uint32_t transaction, const RunState& run);
 /// Returns the scope of a record, which consists of its location, its producer and its transaction.
 /// `send` may be unknown.

@@ -9,8 +9,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the last ISR change before `until`, if that change shrank the ISR. Elections are
-/// ignored, because an election is a separate step of the witness.
+/// Finds the last ISR change before `until`, and returns it as a step of the explanation (witness).
+/// Returns std::nullopt if that change did not shrink the ISR. ISR changes that are part of an
+/// election are ignored, because elections have their own step.
 std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim::EventId until) {
     const PartitionEvents::IsrChange* last = nullptr;
     for (const auto& change : of_partition.isr_changes) {

@@ -27,11 +27,11 @@ struct Findings {
     std::vector<Violation> violations = {};
     /// Possible violations that the run can neither prove nor rule out.
     std::vector<Violation> doubts = {};
-    /// If true, a doubt about a guarantee that Kafka gives is reported in preference to a violation
-    /// that Kafka allows.
+    /// Selects what to report if there is both a doubt about a promised guarantee and a violation
+    /// that Kafka allows. If true, the doubt is reported.
     bool reports_doubts_first = false;
-    /// Names the component that the guarantee is about, such as "an authorizer", if the run does
-    /// not have that component. Otherwise empty.
+    /// The component that the run would need in order to test the guarantee, such as "an
+    /// authorizer". Empty if no component is missing.
     std::string_view lacks = {};
     /// The searches that found more than kKept violations. Only the first kKept violations of each
     /// search are stored in `violations`.
@@ -86,14 +86,14 @@ public:
     PropertyChecker(const PropertyChecker&) = delete;
     PropertyChecker& operator=(const PropertyChecker&) = delete;
 
-    /// Returns the result of the check. Called once after the last event, and also earlier if
-    /// answers() permits it. An earlier call must not change any state, and sees a provisional
-    /// ledger.
+    /// Returns the result of the check. The function is called once after the last event. If
+    /// answers() permits it, the function is also called during the run. Such a call must not
+    /// change any state, and the ledger is still incomplete at that time.
     virtual Findings finish(const RunState& run) = 0;
     virtual Answers answers() const { return Answers::kOnlyAtTheEnd; }
 
-    /// Returns true if the run should continue, because the guarantee requires something that can
-    /// still happen.
+    /// Returns true if the run should continue, because the checker is waiting for something that
+    /// can still happen. For example, a group may not be stable yet.
     virtual bool is_pending(const RunState&) const { return false; }
 
     void set_alarm(Alarm alarm) { alarm_ = std::move(alarm); }

@@ -16,13 +16,14 @@ std::optional<std::string> why_topic_is_missing(std::string_view topic, const Ru
 /// brokers' limit.
 std::optional<std::string> why_timeout_is_refused(const ProducerSetup& producer,
                                                   const RunState& run);
-/// Returns an explanation if a transactional producer never got a producer id for one of the two
-/// reasons above.
+/// Explains why a transactional producer never got a producer id. The cause can be a missing
+/// internal topic or a transaction.timeout.ms that is too large. Returns std::nullopt otherwise.
 std::optional<std::string> why_producer_is_refused(const ProducerSetup& producer,
                                                    const RunState& run);
 
-/// Returns the address that a broker advertises to simulated clients, such as "localhost:9092", if
-/// no node has that host name. Otherwise, returns an empty string.
+/// Checks whether a broker advertises a host name that belongs to no node. Simulated clients cannot
+/// reach such a broker. Returns the unreachable address, such as "localhost:9092", or an empty
+/// string if the broker is reachable.
 std::string unreachable_address(std::int32_t broker, const RunConfig& setup);
 /// Returns "broker-1, which advertises ..." if the broker advertises an unreachable address.
 /// Otherwise, returns an empty string.

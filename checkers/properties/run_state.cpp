@@ -14,8 +14,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Rewrites one clause of HealingEnded::lacks for users, without sets of broker ids such as "{1
-/// 2}".
+/// Rewrites one clause of HealingEnded::lacks, which describes what has not recovered. The result
+/// is meant for users, so it contains no raw sets of broker ids.
 std::string lack_in_words(std::string clause, const RunConfig& setup) {
     if (clause.ends_with(" is running"))
         return clause.substr(0, clause.find(' ')) + " is fenced or not registered";

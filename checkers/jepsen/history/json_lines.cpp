@@ -159,11 +159,11 @@ private:
 };
 
 // Adds the forms for a value that simdjson has parsed. Returns false if the value contains a number
-// whose original text is needed.
+// that is not a signed 64-bit integer. The caller must then use nlohmann::json.
 //
 // simdjson is several times faster than nlohmann::json, but provides neither positions nor the text
-// of numbers. Each form therefore gets a substitute column: the column of `first` plus the index of
-// the form.
+// of numbers. Each form therefore gets a fake column, which is the column of `first` plus the index
+// of the form. If an error occurs, the caller uses that index to find the real column.
 bool add_forms(simdjson::dom::element value, SourcePosition first, Forms& forms) {
     using Type = simdjson::dom::element_type;
     const auto place = [&] {

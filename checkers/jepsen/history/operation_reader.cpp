@@ -16,8 +16,8 @@ constexpr std::array<std::string_view, 9> kFieldNames{
     "index", "time", "process", "type", "f", "value", "rebalance-log", "group", "generation"};
 constexpr std::array<std::string_view, 6> kKindNames{"send",   "poll",      "txn",
                                                      "assign", "subscribe", "commit"};
-// Other values of `f` that occur in Jepsen's workload and in our own histories. They are listed so
-// that they are not rejected as typos.
+// The names of operations (the field `f`) that we skip. They occur in Jepsen's workload and in our
+// own histories. They are listed so that they are not rejected as typos.
 constexpr std::array<std::string_view, 5> kSkippedNames{"crash", "debug-topic-partitions", "group",
                                                         "end", "seek"};
 constexpr std::array<std::string_view, 4> kTypeNames{"invoke", "ok", "fail", "info"};
@@ -52,7 +52,8 @@ bool OperationReader::refuse(const Form& form, std::string what) {
     return false;
 }
 
-/// Returns true if the form has the given kind. Otherwise, records an error and returns false.
+/// Checks that the form has the given kind, and records an error if it does not. Returns true if
+/// the check passed.
 bool OperationReader::expect(const Form& form, FormKind kind, std::string_view what) {
     return form.kind == kind || refuse(form, expected(what, form));
 }

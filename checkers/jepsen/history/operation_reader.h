@@ -79,9 +79,10 @@ private:
 /// entry of a history file. Malformed input is rejected with its position; the reader never
 /// guesses.
 ///
-/// An op map must have `process`, `type` and `f`. It usually also has `index`, `time` and `value`.
-/// Either all op maps have an increasing index, or no op map has an index. Either every operation
-/// is invoked before it ends, or the file has no invocations at all.
+/// An op map must have `process`, `type` and `f` (the name of the operation). It usually also has
+/// `index`, `time` and `value`. If any op map has an index, all op maps must have one, and the
+/// indexes must increase. If the file contains any invocation, each result must follow an
+/// invocation.
 ///
 /// A `commit` is read only if it names its `group`. Its value maps each key to the offset of the
 /// next message. The reader counts and skips the operations of the nemesis (Jepsen's fault
@@ -101,8 +102,8 @@ public:
 
     /// Requires: finish() must have been called, and must not have returned an error.
     History take() { return std::move(history_); }
-    /// op_maps() returns the total number of op maps. skipped() returns the number of skipped op
-    /// maps for each `f` and for "nemesis".
+    /// op_maps() returns the total number of op maps. skipped() counts the skipped op maps by
+    /// operation name. The operations of Jepsen's fault injector are counted as "nemesis".
     std::uint64_t op_maps() const { return op_maps_; }
     const std::map<std::string, std::uint64_t>& skipped() const { return skipped_; }
 

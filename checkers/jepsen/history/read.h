@@ -15,7 +15,8 @@ namespace assize::checkers {
 struct HistoryFile {
     History history;
     std::uint64_t op_maps;  // The total number of op maps (entries) in the file.
-    /// The number of skipped op maps for each `f` and for "nemesis".
+    /// The number of skipped entries, by operation name. The operations of Jepsen's fault injector
+    /// are counted as "nemesis".
     std::map<std::string, std::uint64_t> skipped;
 };
 

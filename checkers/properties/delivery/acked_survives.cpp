@@ -409,8 +409,8 @@ void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
     }
     while (low + 1 < acked_.size() && acked_[low].ref != missing.first) ++low;
     const Acked acked = acked_[low];
-    // The final read has not happened yet. We describe the loss with a placeholder for that read,
-    // and then remove the placeholder's step from the witness.
+    // explain() needs a final read, but that read has not happened yet. We pass a placeholder.
+    // Afterwards, we remove the placeholder from the list of events (the witness).
     const FinalRead to_come{0, 0, sim::EventId(run.last_event().value() + 1), ""};
     explain(Lost{acked, &to_come, std::nullopt}, run, verdict);
     verdict.witness.pop_back();

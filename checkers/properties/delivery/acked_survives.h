@@ -87,7 +87,7 @@ private:
         std::map<sim::ProcessId, Answer> answers = {};
         state::OffsetMap<Read> read = {};
         std::optional<FinalRead> final_read = {};
-        /// True if the topic was deleted. The partition's name then refers to a newer entry.
+        /// True if the topic was deleted. A later lookup of the partition's name finds a new entry.
         bool is_deleted = false;
 
         // The following fields are set after the run.
@@ -135,9 +135,9 @@ private:
     bool is_compacted_away(const Acked& acked) const;
     /// Counts a record in `tally`. Returns a description of the loss if the record is lost.
     std::optional<Lost> judge(const Acked& acked, const RunState& run, Tally& tally) const;
-    /// Checks a record that the final read cannot find because the record was deleted. Returns a
-    /// loss if an election had already lost the record before the deletion. This check applies only
-    /// to real clients, because test suites delete their topics.
+    /// Checks whether a deleted record had already been lost in an election before the deletion.
+    /// The final read cannot detect such a loss. We check this only in runs with real clients,
+    /// because their test suites delete topics. Returns the loss, if any.
     std::optional<Lost> lost_earlier(const Acked& acked, const RunState& run) const;
     Violation violation_of(const Lost& lost, const RunState& run) const;
     void explain(const Lost& lost, const RunState& run, PropertyVerdict& verdict) const;

@@ -34,8 +34,8 @@ struct Missing {
     SendRef send;
     /// The current or former location of the record, if known.
     std::optional<RecordLocation> location = std::nullopt;
-    /// The read span of the reader that skipped the record. Null if the location is unknown, or if
-    /// no reader reached the location.
+    /// The period of reading (ReadSpan) in which a reader skipped the record. Null if the location
+    /// is unknown, or if no reader reached the location.
     const ReadSpan* read_span = nullptr;
     /// The reset that moved the reader past the record, if any.
     const ReadSpan::Turn* reset = nullptr;
@@ -95,8 +95,8 @@ private:
         const std::uint32_t partition = ledger_.sends().at(send).partition;
         const ReadSpan* last =
             partition == kNoNumber ? nullptr : ledger_.record_index().final_read(partition);
-        // A retry may have written a second copy of a deleted record. Without a final read, we
-        // cannot check that copy.
+        // One copy of the record was deleted, but a retry may have written a second copy that
+        // survives. We can check that second copy only if there was a final read.
         if (deleted && (last || !survives)) {
             found_.deleted += 1;
             return;
@@ -199,9 +199,9 @@ private:
         });
     }
 
-    /// Reports the records that a consumer skipped because of auto.offset.reset. Also adds to
-    /// `given` every record that any change of the position skipped, so that the caller does not
-    /// report these records.
+    /// Examines each jump of the consumer's position. Records that auto.offset.reset skipped are
+    /// reported. All skipped records are added to `given`, regardless of the reason for the jump,
+    /// so that the caller does not report them.
     void look_at_jumps(const ReadSpan& read_span, std::int64_t begin,
                        state::OffsetMap<SendRef>& given) {
         std::int64_t next = begin;
@@ -361,8 +361,8 @@ Violation violation_of(const Missing& missing, const RunState& run) {
             missing.reset ? missing.reset->event : passed(*missing.read_span, location.offset);
     }
     if (violation.at == kNoEvent) violation.at = run.last_event();
-    // An unclean election can commit a record at an offset that the consumer has already passed in
-    // the previous leader's log.
+    // The consumer may have passed this offset in the previous leader's log. An unclean election
+    // can later commit a record at that offset. The violation exists only after that commit.
     if (violation.anomaly == Anomaly::kPollSkip && !missing.reset &&
         location.written != state::kNoNumber) {
         violation.at = std::max(violation.at, ledger.logs().written()[location.written].committed);

@@ -94,9 +94,9 @@ private:
     std::vector<Duplicate> found_;
 };
 
-/// Counts the records that an application sent again after a failure, and how many of these records
-/// are in a log more than once. Kafka is not responsible for these duplicates, because Kafka wrote
-/// each send only once.
+/// Counts the records that an application sent again after a failure. Also counts how many of these
+/// records are in a log more than once. Kafka is not responsible for these duplicates, because
+/// Kafka wrote each send only once.
 void count_repeats(Findings& findings, const Ledger& ledger) {
     // For each record, the number of its copies in the logs. The key is the record's first send.
     std::map<SendRef, int> standing;
@@ -118,9 +118,10 @@ void count_repeats(Findings& findings, const Ledger& ledger) {
         std::ranges::count_if(standing, [](const auto& entry) { return entry.second > 1; });
 }
 
-/// Handles the case in which a leader was elected without one copy of the record and then correctly
-/// wrote the other copy. The duplicate exists only after the missing copy has returned and is
-/// committed. Returns the event of that commit, or kNoEvent in all other cases.
+/// Handles a duplicate that arises as follows. Broker 1 writes a record. Broker 2 is elected
+/// without the record, and correctly writes the producer's retry. Later, the first copy returns to
+/// the leader's log and is committed. Only then does the duplicate exist. Returns the event of that
+/// commit, or kNoEvent if the duplicate arose in another way.
 sim::EventId return_of_missing_copy(const Duplicate& duplicate, const Ledger& ledger) {
     if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber) return kNoEvent;
     const state::Logs& logs = ledger.logs();

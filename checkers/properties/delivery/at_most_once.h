@@ -12,8 +12,8 @@ struct Duplicate {
     state::SendRef send;
     state::RecordLocation one;
     state::RecordLocation other;
-    /// The read span of the reader that received the record twice. The reader received either the
-    /// same offset twice, or two offsets of which one was later truncated.
+    /// The period of reading in which one reader received the record twice. The reader may have
+    /// received the same offset twice. Or it received two copies, and one copy was later truncated.
     const state::ReadSpan* read_span = nullptr;
     sim::EventId again = state::kNoEvent;
     bool is_first = true;  // False for the third and later copies of a send.

@@ -16,8 +16,8 @@ public:
     std::vector<MissingBatch> search() {
         for (const state::Logs::Partition& log : logs_.partitions()) {
             if (!log.log_of_leader()) continue;
-            // A log contains a prefix of the batches of each epoch, so the missing batches are at
-            // the end.
+            // A log can be missing only the last batches of a leader epoch. We therefore search
+            // each epoch backwards from its end.
             for (const auto& [epoch, batches] : log.by_epoch) {
                 auto first = batches.end();
                 while (first != batches.begin() && is_missing(log, logs_.written()[first[-1]]))
@@ -44,7 +44,8 @@ public:
     }
 
 private:
-    /// A retry may have written the same batch at the same offset in a later epoch.
+    /// Returns true if the replica has the batch. A copy also counts if a retry wrote it at the
+    /// same offset in a later leader epoch.
     bool holds(const state::Logs::Replica& replica, const state::WrittenBatch& batch) const {
         const auto end_of = [&](std::uint32_t held) { return logs_.written()[held].end(); };
         const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
@@ -116,7 +117,9 @@ bool may_survive_unread(state::SendRef send, const RunState& run) {
         const state::ReadSpan* read = ledger.record_index().final_read(location.partition);
         if (read && location.offset < read->final_end) return false;
         if (!ledger.sees_nodes()) {
-            // A record with acks=all was below the high watermark when it was acknowledged.
+            // A record with acks=all was below the high watermark when it was acknowledged, so the
+            // final read should have returned it. Only records with other acks can be hidden by a
+            // small ISR.
             const auto* state = run.losses().in_force(ledger.partition_name(location.partition));
             return ledger.sends().at(send).acks >= 0 && state &&
                    std::ssize(state->isr) < state->min_isr;

@@ -14,8 +14,8 @@ struct MissingBatch {
     state::SendRef first;            // The first acknowledged record in the batch.
     state::RecordLocation location;  // The location of `first`.
     std::int64_t records;
-    /// A broker that has the batch and can become the leader before it truncates its log. If this
-    /// field is empty, the records are lost.
+    /// A broker that can still restore the batch. The broker has the batch, and could be elected
+    /// before it truncates its log. If this field is empty, the records are lost.
     std::optional<std::int32_t> kept_by;
 };
 
@@ -29,10 +29,10 @@ struct MissingBatch {
 /// Departs: We ignore that an operator can force an unclean election at any time.
 std::vector<MissingBatch> find_missing_batches(const RunState& run);
 
-/// Returns true if a record may still exist although the final read did not return it. This is the
-/// case if the final read did not reach the record's offset, and the leader or an electable replica
-/// has the record. If the run has no events from the nodes, it is enough that the high watermark
-/// cannot advance past the record.
+/// Returns true if a record may still exist although the final read did not return it. The final
+/// read must have ended before the record's offset, and the leader or an electable replica must
+/// have the record. If the run has no events from the nodes, we do not know what the replicas have.
+/// We then assume that the record exists if a small ISR keeps the high watermark below the record.
 bool may_survive_unread(state::SendRef send, const RunState& run);
 
 }  // namespace assize::checkers

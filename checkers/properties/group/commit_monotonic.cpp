@@ -135,8 +135,8 @@ bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const Commi
         higher && higher->reader == request.reader && higher->incarnation == request.incarnation;
     if (last->position > request.offset) return false;
     if (!is_own || higher->began < last->event) return true;
-    // An application commits the records that it has processed. Even after the position has
-    // changed, the application can therefore commit an offset that it read before the change.
+    // The consumer sent `higher` after its position had moved back. This is normal if the
+    // application was still processing records that it had read before the move.
     return got_from(*span_of_last, request.offset, span_of_last->assigned, last->event) &&
            !got_from(*span_of_last, request.offset, last->event, higher->began);
 }

@@ -17,10 +17,11 @@ struct Regress {
     /// The request that committed `after`, or null if the request is unknown.
     const state::CommitRequest* request;
 };
-/// Returns true if a seek, a reset or a truncation moved the consumer to a lower position before
-/// the consumer sent `request`. `higher` is the earlier commit of a higher offset, or null if that
-/// commit is unknown. If the same consumer sent `higher`, the position must have moved after the
-/// consumer read the records that `higher` covers.
+/// Checks whether `request` commits a lower offset because the consumer's position had moved back.
+/// A seek, a reset or a truncation can cause such a move. `higher` is the earlier commit of a
+/// higher offset, or null if that commit is unknown. If the same consumer sent both commits, the
+/// order must be: read the records for `higher`, move back, send `request`. Returns true if a move
+/// explains `request`.
 bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* higher,
                   const state::CommitRequest& request, std::uint32_t partition);
 /// Returns the decreases of committed offsets that are not explained by a change of the consumer's

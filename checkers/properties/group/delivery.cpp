@@ -45,9 +45,9 @@ void settle(Incident& incident, const RunState& run, const Ledger& ledger) {
     }
 }
 
-/// Returns true if the start position of the next owner has a cause that is unrelated to
-/// transactions. A reset explains skipped inputs only if no offset past these inputs was committed
-/// before the reset.
+/// Returns true if the incident is explained by an expired or deleted offset, or by a reset of the
+/// position. Transactions are then not the cause. A reset does not explain skipped inputs if the
+/// group had already committed an offset past these inputs.
 bool is_by_position(const Incident& incident) {
     if (incident.kind == CauseKind::kOffsetExpired || incident.kind == CauseKind::kOffsetDeleted)
         return true;
@@ -80,8 +80,9 @@ bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history
            std::ranges::none_of(part.pipeline->workers, begins_late);
 }
 
-/// Sets `due_since` for each partition that a group started to read at the log end while the group
-/// was already running.
+/// Handles partitions that a group gets after it has started. With auto.offset.reset=latest, the
+/// group reads such a partition from the log end and can miss records. This function sets the
+/// partition's `due_since` to the event at which the group started.
 void note_late_partitions(std::vector<GroupPartition>& histories, const RunState& run) {
     // For each group, the stretch (period of continuous reading) that started first.
     std::map<std::uint32_t, const Stretch*> starts;
@@ -209,8 +210,9 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
     // We need the final read to distinguish a skipped record from a record that is not processed
     // yet.
     if (!ledger_.is_provisional()) part.skips = find_skips(ledger_, history, part.repeats.offsets);
-    // If no owner ever got a position, the group did not start after any record. This is also true
-    // if the owner has left the group.
+    // No owner of the partition ever got a position, so the group has no start offset. With
+    // auto.offset.reset=earliest, the records therefore count as not processed yet, even if the
+    // owner has left the group.
     if (history.stretches.empty() && !history.read_spans.empty()) {
         const ConsumerSetup* member = run.setup().consumer(
             ledger_.read_spans().reader_name(history.read_spans.back()->reader));

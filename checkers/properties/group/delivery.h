@@ -23,9 +23,9 @@ using PromiseOfIncident = std::function<Promise(const Incident&)>;
 /// Counts, at the end of a run, the records that consumer groups processed once, repeated or
 /// skipped. Also determines the cause of each repetition and each skip.
 ///
-/// When a consumer takes over a partition, its start position is compared with the commits that
-/// could have been in effect at that time. These are the acknowledged commits and the commits with
-/// an unknown result. A record counts as processed when the application emits record_processed.
+/// When a consumer takes over a partition, we compare its start position with the group's commits.
+/// We consider both acknowledged commits and commits with an unknown result, because both kinds can
+/// be in effect. A record counts as processed when the application emits record_processed.
 /// Apart from sorting, time and memory are linear in the number of processed records.
 class GroupDelivery {
 public:
@@ -47,7 +47,7 @@ public:
         std::string owner = {};
         sim::EventId owned_since = state::kNoEvent;
         /// The time that the owner needs to process one record. Set only if the group is behind
-        /// because its application is slow, which means that the owner was still processing new
+        /// because its application is slow. We assume this if the owner was still processing new
         /// records at the end of the run.
         std::optional<sim::Duration> slow_interval = std::nullopt;
 
@@ -66,8 +66,8 @@ public:
     std::vector<GroupSummary> summaries(const RunState& run,
                                         const PromiseOfIncident& promise_of) const;
 
-    /// Returns the backlog of a group or a pipeline. The result is empty unless the group is behind
-    /// only because it is slow.
+    /// Returns the backlog of a group or a pipeline whose application is too slow. The result is
+    /// empty if the group is not behind, or if it is behind for another reason.
     Backlog backlog_of(std::string_view group, const RunState& run) const;
 
 private:

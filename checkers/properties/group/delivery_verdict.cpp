@@ -42,8 +42,9 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
         at = deletion_of_topic(incident.partition, run.ledger());
     }
     if (at == state::kNoEvent) return run.last_event();
-    // The violation may be complete only later. A record can be written at an offset that the group
-    // has already passed, and a result can be lost.
+    // Later events can be part of the violation, so we use the latest of them. For example, a
+    // record can be written at an offset that the group has already passed. A pipeline's result can
+    // also be lost later.
     if (incident.anomaly == GroupAnomaly::kSkipped) {
         at = std::max(
             {at, last_change_of(incident.send, run), commit_of_skipped(incident, run.ledger())});
@@ -51,8 +52,8 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
     return std::max(at, last_change_of(incident.result, run));
 }
 
-/// If records were repeated although their offset had been committed, returns what happened to the
-/// committed offset. Otherwise, returns an empty string.
+/// Explains why a commit did not prevent the group from repeating records, for example because the
+/// offset expired. Returns an empty string if the offset had not been committed.
 std::string fate_of_commit(const Incident& incident, const std::string& group,
                            const RunState& run) {
     switch (incident.kind) {

@@ -63,8 +63,9 @@ public:
     explicit RepeatSearch(const GroupPartition& history) : history_(history) {}
 
     Repeats search() {
-        // Merges the read spans in chronological order. The key is the event of a span's next
-        // record and the index of the span. The value is the index of that record.
+        // Merges the processed records of all read spans in chronological order. `next` has one
+        // entry for each span, which describes the span's next record. The key is (the record's
+        // event, the span's index). The value is the record's index in the span.
         std::map<std::pair<sim::EventId, std::size_t>, std::size_t> next;
         for (std::size_t i = 0; i < history_.processed.size(); ++i) {
             if (!history_.processed[i]->empty())
@@ -143,8 +144,8 @@ private:
         }
         Incident by_commit = found;
         blame_commit(by_commit, former, stretch);
-        // If the committed offset decreased, it can be out of range and cause a reset. In that
-        // case, the decrease is the real cause.
+        // A commit can lower the committed offset so far that the offset is out of range. The
+        // consumer then resets its position. In that case, we blame the commit and not the reset.
         const bool went_back = by_commit.kind == CauseKind::kOffsetWentBack &&
                                stretch.set_by() == PositionReason::kReset && stretch.replaces_turn;
         if (went_back || !was_moved(stretch)) return by_commit;

@@ -57,11 +57,11 @@ struct Incident {
     std::int64_t last;   // The highest offset of the records.
     std::int64_t records = 0;
     state::SendRef send = {};  // The send of the first record.
-    /// The read span of the consumer that had processed the records, or that should have processed
-    /// them. May be null.
+    /// The period of reading (ReadSpan) of the first consumer. This consumer processed the records,
+    /// or should have processed them. May be null.
     const state::ReadSpan* one = nullptr;
-    /// The read span of the consumer that then started before or after the records. Null if no
-    /// consumer did.
+    /// The period of reading of the next consumer. This consumer started before the repeated
+    /// records, or after the skipped records. Null if there is no next consumer.
     const state::ReadSpan* other = nullptr;
     /// The commit request that caused the incident, if any.
     const state::CommitRequest* request = nullptr;

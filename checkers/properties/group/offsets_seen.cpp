@@ -53,7 +53,8 @@ public:
     void check_answer(const OffsetsOfOperator::Answer& answer) {
         const CommitRequest* acknowledged = nullptr;
         for (const CommitRequest& each : requests_) {
-            // A transaction is reported as committed before its offsets take effect.
+            // Transactional commits are ignored, because the producer is told about their success
+            // before the offsets take effect.
             if (each.ok() && each.ended < answer.asked && each.transaction == state::kNoNumber)
                 acknowledged = &each;
         }
@@ -125,8 +126,8 @@ void OffsetsOfOperator::on_event(const Events& event) {
     if (!event.emitter) return;
     if (const auto* sent = event.as<model::MessageSent>()) {
         if (sent->api != "OffsetFetch" || sent->side != model::MessageSide::kRequest) return;
-        // Concurrent readers can use the same correlation id. We keep the earlier request, because
-        // the check is less strict for an earlier request.
+        // Concurrent readers can use the same correlation id, so a response can match two requests.
+        // We keep the earlier request, because that choice cannot cause a false violation.
         callers_[event.emitter->process].open.try_emplace({sent->peer, sent->correlation_id},
                                                           event.id);
     } else if (const auto* got = event.as<model::MessageReceived>()) {

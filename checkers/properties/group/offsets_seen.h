@@ -16,9 +16,9 @@ namespace assize::checkers {
 /// Adds the violations of group.offsets-survive or group.commit-monotonic that the members of a
 /// group can observe. This function is used for runs that have no events from coordinators.
 ///
-/// There are two kinds of violations. A commit of a lower offset succeeds after a commit of a
-/// higher offset. Or a member starts at an offset that matches neither the last acknowledged commit
-/// nor a commit that may have followed it.
+/// There are two kinds of violations. In the first kind, a commit of a lower offset succeeds after
+/// a commit of a higher offset. In the second kind, a member starts at a wrong offset. The member
+/// must start at the last acknowledged commit, or at a commit that may have taken effect later.
 void add_offsets_seen_by_members(Findings& findings, const RunState& run);
 
 /// Collects the committed offsets that the operator fetches with read_offsets. If the run has no
@@ -44,7 +44,7 @@ private:
     struct Caller {
         /// The OffsetFetch requests in flight, keyed by peer and correlation id.
         std::map<std::pair<sim::HostId, std::int32_t>, sim::EventId> open = {};
-        sim::EventId answered{0};  // The event that sent the request for the most recent response.
+        sim::EventId answered{0};  // The event at which the last answered request was sent.
     };
 
     std::map<sim::ProcessId, Caller> callers_;

@@ -20,8 +20,8 @@ std::string in_words(const std::optional<std::int64_t>& offset) {
     return offset ? fmt::format("offset {}", *offset) : "no committed offset";
 }
 
-/// Returns the last acknowledged commit, if it is newer than all commits of the fetched offset.
-/// Returns null if the response is correct.
+/// Checks whether an OffsetFetch response is stale. The response is stale if a newer commit with a
+/// different offset has been acknowledged. Returns that commit, or null if the response is correct.
 const CommittedOffset* missed_by(const std::optional<std::int64_t>& fetched,
                                  const std::vector<CommittedOffset>& written) {
     for (auto each = written.rbegin(); each != written.rend(); ++each) {

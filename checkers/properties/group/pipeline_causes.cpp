@@ -19,9 +19,9 @@ using state::Transformation;
 
 namespace {
 
-/// Returns the send that contains the last result for the input at `offset`. Only results created
-/// at the event `made_at` count, unless `made_at` is kNoEvent. Returns an unknown SendRef if there
-/// is no such result.
+/// Returns the send that contains the last result for the input at `offset`. If `made_at` is not
+/// kNoEvent, only the results that were created at that event are considered. Returns an unknown
+/// SendRef if there is no such result.
 SendRef last_result(const GroupPartition& history, const Ledger& ledger, std::int64_t offset,
                     sim::EventId made_at) {
     SendRef found;

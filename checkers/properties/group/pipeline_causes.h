@@ -6,9 +6,11 @@
 
 namespace assize::checkers {
 
-/// Stores in `incident` the transaction of a pipeline input that was repeated or skipped. Also
-/// replaces the cause if the transaction was only partly committed, if the transaction was aborted
-/// although the offset was committed, or if the result was lost or written twice.
+/// Finds the transaction of a repeated or skipped pipeline input, and stores it in `incident`. The
+/// function also replaces the cause of the incident in these cases:
+/// - The transaction was only partly committed.
+/// - The transaction was aborted, but the offset was committed.
+/// - The result was lost or written twice.
 void explain_by_transaction(Incident& incident, const GroupPartition& history,
                             const state::Ledger& ledger);
 

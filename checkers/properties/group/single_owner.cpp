@@ -49,9 +49,10 @@ void SingleOwner::on_view(const EventOf<sim::ProcessStarted, model::MessageSent>
     }
 }
 
-/// Returns true if both consumers started too recently for a timeout to have expired. We measure
-/// from the start of the process, because a member's timers cannot start earlier. A later heartbeat
-/// would prove nothing, because a replaced coordinator may have responded to it.
+/// Returns true if both consumers started so recently that none of their timeouts can have expired.
+/// We measure from the start of each process, because a member's timers cannot start earlier. We do
+/// not measure from the last heartbeat, because a replaced coordinator may have responded to that
+/// heartbeat.
 bool SingleOwner::are_within_timeouts(const std::string& one, const std::string& other,
                                       sim::Instant at) const {
     if (!of_consumer_protocol_.contains(one) && !of_consumer_protocol_.contains(other))
@@ -102,9 +103,9 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
     }
 }
 
-/// A new coordinator's log can contain a removal that the previous coordinator did not have. We
-/// therefore mark every member that was ever removed as removed. The members that the new
-/// coordinator has loaded are added again directly after this event.
+/// Handles a change of the coordinator. The new coordinator's log may contain the removal of a
+/// member that the previous coordinator still knew. We therefore restore all removals that we have
+/// ever seen. Directly after this event, the new coordinator reports its actual members as added.
 void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;
@@ -183,7 +184,8 @@ Findings SingleOwner::finish(const RunState&) {
                       .was_tested = assigned_ > 0,
                       .exposure = {{"partitions_assigned", assigned_}, {"zombies", zombies_}}};
     for (const Case& each : cases_) {
-        // A static member can be replaced at any time.
+        // A static member can be fenced before its timeouts expire. If that happened in this run,
+        // the timeouts do not prove that both owners were members.
         if (each.is_by_timeouts && was_instance_fenced_) continue;
         findings.violations.push_back(
             {.anomaly = Anomaly::kTwoOwners,

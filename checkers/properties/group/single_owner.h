@@ -23,9 +23,10 @@ namespace assize::checkers {
 /// this also happens when the consumer misses a generation. The consumer may not have noticed yet,
 /// but its commits are rejected. Such a zombie is counted but is not a violation.
 ///
-/// If the run has no events from coordinators, two owners count as current members in two cases.
-/// Either they have the same generation, or one of them uses the KIP-848 protocol and both started
-/// too recently for any of their timeouts to have expired.
+/// If the run has no events from coordinators, we cannot see removals. Two owners then count as
+/// current members only in these cases:
+/// - Both owners have the same generation.
+/// - One owner uses the KIP-848 protocol, and neither owner has run long enough to time out.
 /// Source: `one_member_per_partition` and `one_consumer_per_partition`.
 class SingleOwner final : public PropertyChecker {
 public:
@@ -40,8 +41,8 @@ public:
         : trace_(trace), setup_(setup), box_(box) {}
 
     void on_event(const Events& event);
-    /// Handles the client events that replace the events from coordinators. Called only in runs
-    /// that have no events from the nodes.
+    /// Handles the events of clients in a run that has no events from the nodes. In such a run, we
+    /// must infer from these events which consumers are still members.
     void on_view(const EventOf<sim::ProcessStarted, model::MessageSent>& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
@@ -60,7 +61,7 @@ private:
         std::int32_t coordinator_epoch = -1;
         /// The process that coordinates the group in `coordinator_epoch`.
         std::string coordinator = {};
-        /// The decisions of these processes have no effect.
+        /// The processes that were coordinators earlier. We ignore their changes to the group.
         std::set<std::string> former_coordinators = {};
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // The ids of the removed members.
@@ -74,7 +75,8 @@ private:
         std::pair<std::string, Owner> one;
         std::pair<std::string, Owner> other;
         sim::EventId event;
-        /// True if only the timeouts prove that both owners are still members.
+        /// True if both owners count as members only because their timeouts cannot have expired
+        /// yet.
         bool is_by_timeouts = false;
     };
 

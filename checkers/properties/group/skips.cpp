@@ -42,7 +42,8 @@ public:
             const bool is_hidden = history_.reads_committed && !ledger_.is_for_committed_readers(
                                                                    history_.partition, offset, row);
             if (is_hidden) return;
-            // A pipeline reads the inputs of an aborted transaction again.
+            // For a pipeline, a delivery does not count, because the pipeline reads the inputs
+            // again if their transaction aborts.
             const bool is_given = given_.find(offset) && history_.inputs.empty();
             if (row.may_be_left_out(history_.reads_committed) && !is_given) return;
             const auto last = std::ranges::find_if(last_, [&](std::size_t stretch) {
@@ -69,7 +70,7 @@ public:
 
 private:
     /// Fills `last_`, newest stretch first. A stretch is a period in which a consumer read
-    /// continuously. A stretch is included if all later stretches started at higher offsets.
+    /// continuously. We omit a stretch if a later stretch started at the same or a lower offset.
     void note_last_stretches() {
         for (std::size_t i = history_.stretches.size(); i-- > 0;) {
             const std::int64_t begin = history_.stretches[i].begin;
@@ -92,9 +93,10 @@ private:
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
     }
 
-    /// Returns the stretch in which the group continued after `offset`, or null. This stretch is
-    /// not always the next stretch in time, because a former owner can still move its position back
-    /// after the next owner has started.
+    /// Returns the stretch (period of continuous reading) in which the group continued after
+    /// `offset`, or null. That stretch may have started earlier than `stretch`. For example,
+    /// consumer 2 takes over the partition, and then the former owner, consumer 1, moves its
+    /// position back.
     const Stretch* after(std::size_t stretch, std::int64_t offset) const {
         const std::vector<Stretch>& all = history_.stretches;
         if (stretch + 1 < all.size()) return &all[stretch + 1];
@@ -110,9 +112,10 @@ private:
 
     const state::Logs::Partition& log() const { return ledger_.logs().at(history_.partition); }
 
-    /// Returns true if a consumer read past the offset without receiving its record, and the log
-    /// cleaner had already cleaned that offset. An earlier consumer may have received the record
-    /// and died before processing it.
+    /// Returns true if compaction explains why the consumer of `stretch` did not receive the record
+    /// at `offset`. The log cleaner must have cleaned the offset before the consumer passed it. It
+    /// does not matter whether an earlier consumer received the record and died before processing
+    /// it.
     bool passed_after_cleaning(const Stretch& stretch, std::int64_t offset) const {
         if (stretch.end <= offset) return false;
         for (const Delivery& each : stretch.read_span->deliveries) {
@@ -186,10 +189,9 @@ private:
         incident.records += 1;
     }
 
-    /// Handles an unprocessed record after which no other consumer has started. Returns true and
-    /// sets the cause if the record was skipped. Returns false if the record can still be
-    /// processed, because the current consumer continues to read or the next consumer will start
-    /// before the record.
+    /// Decides whether an unprocessed record was skipped, if no later consumer has started. The
+    /// record is not skipped if the current consumer can still process it, or if the next consumer
+    /// will start before it. For a skipped record, stores the cause in `found` and returns true.
     bool explain_last(Incident& found, const Stretch& stretch,
                       const std::optional<FirstDelivery>& given) const {
         const ReadSpan& read_span = *stretch.read_span;
@@ -229,8 +231,8 @@ private:
         }
     }
 
-    /// Returns the group's commit that determined the start position of `next`, or null. This is
-    /// the last commit of exactly that position. If no such commit exists, it is the last commit
+    /// Returns the commit that determined the start position of `next`, or null. We prefer the last
+    /// commit whose offset equals that position. If there is no such commit, we use the last commit
     /// above `offset`.
     const CommitRequest* request_before(const Stretch& next, std::int64_t offset) {
         if (request_of_ != &next) {

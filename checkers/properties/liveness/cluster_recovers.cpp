@@ -16,9 +16,9 @@ namespace {
 /// The time that a znode change may take to reach all brokers when there are no faults.
 constexpr sim::Duration kTimeToAgree = sim::Duration::seconds(5);
 
-/// Returns true if ZooKeeper has lost the broker registration of the last controller. ZooKeeper has
-/// then also lost /controller, which was created later. KafkaZnodes still contains these znodes,
-/// because no transaction deleted them.
+/// Returns true if ZooKeeper has lost the /controller znode. We detect this from the loss of the
+/// controller's broker registration, because /controller was created after that registration. Our
+/// own copy (KafkaZnodes) still contains both znodes, because no transaction deleted them.
 bool is_controller_forgotten(const ZooKeeperChecker& zookeeper) {
     const KafkaZnodes& znodes = zookeeper.znodes();
     const auto& lost = zookeeper.zab().metadata_lost();
@@ -122,7 +122,9 @@ Findings ClusterRecovers::finish(const RunState& run) {
     for (const std::string& name : partitions_)
         found.push_back(violation_of({.partition = name}, *healing.ended));
     for (const std::string& name : leaderless()) {
-        // A broker that stays down can still be elected after healing, until its session expires.
+        // A dead broker can be elected until its session expires, which may be after healing. We do
+        // not report the partition if it still has that broker as its leader and had a leader when
+        // healing ended.
         const bool is_too_early =
             run.losses().in_force(name)->leader && !leaderless_.contains(name);
         if (is_too_early || partitions_.contains(name)) continue;
@@ -132,8 +134,8 @@ Findings ClusterRecovers::finish(const RunState& run) {
         if (run.now() - std::max(each.since, healing.ended_at) < kTimeToAgree) continue;
         found.push_back(violation_of(each));
     }
-    // Without a controller, there is no metadata that shows which brokers or partitions have not
-    // recovered.
+    // Healing failed, but no broker or partition was found to be responsible. This happens if there
+    // is no controller, so we report the metadata log.
     if (healing.has_failed() && found.empty()) {
         found.push_back(violation_of({.partition = std::string(kMetadataLabel)}, *healing.ended));
     }

@@ -58,8 +58,8 @@ void ConsumersCatchUp::on_event(const Events& event) {
     }
 }
 
-/// Discards the deliveries from a deleted topic. A consumer keeps its position for a new topic with
-/// the same name, unless the position is out of range in the new topic.
+/// Discards the deliveries from a deleted topic. If the topic is created again, a consumer
+/// continues at its old position, unless that position is out of range.
 void ConsumersCatchUp::forget(std::string_view topic) {
     for (auto& [key, position] : positions_) {
         if (topic_of(key.second) != topic) continue;

@@ -72,9 +72,9 @@ private:
     const LossOracle& losses_;
     GroupStates states_{trace_};
     std::map<std::string, Group, std::less<>> groups_;
-    /// The partitions of a topic. The configuration also includes partitions that the operator has
-    /// requested but that may not exist. We therefore prefer the number of partitions that a
-    /// controller has created, if the trace contains that number.
+    /// The partitions of a topic. If the trace shows how many partitions a controller has created,
+    /// we use that number. Otherwise, we use the configuration. The configuration is less reliable,
+    /// because it includes partitions that were requested but may not exist.
     struct Topic {
         std::size_t created = 0;
         /// The creation time of each partition. Empty if the partition existed before the clients

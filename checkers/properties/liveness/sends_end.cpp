@@ -134,7 +134,8 @@ Findings SendsEnd::finish(const RunState& run) {
             run.losses().in_force(is_known ? each.stuck_in : each.send.failed_in);
         if (failed_in && failed_in->leader)
             each.unreachable = unreachable_broker(*failed_in->leader, setup_);
-        // The cluster counts as recovered even if a partition has too few replicas for acks=all.
+        // The cluster counts as recovered even if a partition has too few replicas for acks=all. We
+        // must therefore check separately that the partition was writable.
         const auto is_writable = [&](const std::string& partition) {
             // A batch can be waiting for a partition of an earlier topic that had the same name.
             if (run.partition_history().with_label(partition).size() > 1) return false;

@@ -17,9 +17,10 @@ namespace assize::checkers {
 /// Checks liveness.sends-end: each send must succeed or fail within the sum of the producer's
 /// max.block.ms, its delivery.timeout.ms and one second.
 ///
-/// A producer must also not be stuck. It is stuck if a send times out although the partition has
-/// been writable for kTimeToResume after healing, and the producer has written nothing in that
-/// time. This rule excludes transactional sends, because they also wait for their coordinator.
+/// A producer must also resume after healing. Suppose that a partition has been writable for
+/// kTimeToResume, and the producer has written nothing in that time. If a send then times out, the
+/// producer counts as stuck. This rule excludes transactional sends, because they also wait for
+/// their coordinator.
 ///
 /// Time during which the producer's process is paused does not count. If a producer crashes, all
 /// its sends end. The result is undecided if the run ends before an open send reaches its deadline.
@@ -28,8 +29,8 @@ public:
     using Events = EventOf<model::SendInvoked, model::SendEnded, model::HealingEnded,
                            model::ProducerBatchFailed>;
 
-    /// This is twice the default of both request.timeout.ms and
-    /// socket.connection.setup.timeout.max.ms.
+    /// The time that a producer may need to resume after healing. request.timeout.ms and
+    /// socket.connection.setup.timeout.max.ms both default to 30 s, and we allow twice that time.
     static constexpr sim::Duration kTimeToResume = sim::Duration::seconds(60);
 
     /// Requires: The arguments must outlive this object.

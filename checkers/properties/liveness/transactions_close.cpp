@@ -44,8 +44,8 @@ void TransactionsClose::on(const model::TransactionStateChanged& fact, const sim
     known.partitions = names_in(fact.partitions);
 }
 
-/// Undoes the state changes of a replaced coordinator that are missing from the new coordinator's
-/// log.
+/// After a change of the coordinator, the new coordinator's log can be missing the latest state
+/// changes. This function undoes these changes in `known_`.
 void TransactionsClose::forget_truncated() {
     for (const auto& [producer_id, states] : before_) {
         const auto last =
@@ -53,7 +53,7 @@ void TransactionsClose::forget_truncated() {
         Known& known = known_.at(producer_id);
         if (last != states.end()) known = *last;
         // When a producer id has used up its epochs, its last transaction completes under the next
-        // producer id.
+        // producer id. The old producer id then has no open transaction, so we mark it as dead.
         if (coordinators_.last_change(producer_id) > known.changed_at) known.state = "Dead";
     }
 }

@@ -73,7 +73,7 @@ private:
     const state::Ledger& ledger_;
     const RunClock& clock_;
     std::map<std::int64_t, Known> known_;  // Keyed by producer id.
-    /// The most recent earlier states of each producer id.
+    /// For each producer id, the last few states before the current state.
     std::map<std::int64_t, std::deque<Known>> before_;
     sim::Instant healed_ = sim::Instant::origin();
 };

@@ -31,7 +31,7 @@ struct Skip {
     Delivery after;
     std::int64_t offset;
     SendRef send;  // The record at this offset, if known.
-    /// The lower of the leader epochs of the skipped record and the record after the gap.
+    /// The leader epoch of the skipped record or of the record after the gap, whichever is lower.
     std::int32_t leader_epoch = -1;
 };
 
@@ -100,7 +100,8 @@ private:
     /// offset at `event`.
     bool was_there(std::uint32_t partition, std::int64_t offset, const OffsetRow& row,
                    sim::EventId event) const {
-        // A later leader can write a new record at the offset of a lost record.
+        // The record did not exist yet when the reader passed the offset. This happens if a later
+        // leader reuses the offset of a lost record.
         if (row.written != kNoNumber && event < ledger_.logs().written()[row.written].written) {
             return false;
         }

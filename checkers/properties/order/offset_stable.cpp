@@ -63,9 +63,9 @@ private:
                  .other_by = reader(found.other_read_span)});
     }
 
-    // The ledger compares every read with the first record that was read at the offset. Even if
-    // that first record was lost, the later reads must agree with each other, so we also compare
-    // them.
+    // Compares the later reads of an offset with each other. The ledger compares each read only
+    // with the first read of that offset. That is not enough, because the later reads must still
+    // agree if the first record was lost.
     void compare_others(const Disagreement& found) {
         const auto [before, is_first] =
             last_at_.try_emplace(std::pair(found.partition, found.offset), found);
@@ -110,12 +110,14 @@ private:
     std::map<std::pair<std::uint32_t, std::int64_t>, Disagreement> last_at_;
 };
 
-/// Returns the lower of the two records' leader epochs, or -1 if either epoch is unknown.
+/// Looks up the leader epochs of the two conflicting records, and returns the lower epoch. Returns
+/// -1 if either epoch is unknown.
 std::int32_t older_epoch(const Conflict& found, const Ledger& ledger) {
     const auto epoch = [&](SendRef send) {
         const RecordLocation location = location_of(ledger, send, found.partition, found.offset);
         if (location.written == kNoNumber) return -1;
-        // A record can be written at the same offset again, after it was read and lost.
+        // A record can be read, lost, and then written again at the same offset. In that case, we
+        // do not know the leader epoch of the copy that was read.
         const state::WrittenBatch& batch = ledger.logs().written()[location.written];
         return location.was_read_before(batch) ? -1 : batch.leader_epoch;
     };

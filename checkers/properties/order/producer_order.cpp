@@ -21,8 +21,8 @@ using state::RecordLocation;
 using state::Send;
 using state::SendRef;
 
-/// Scans each partition in offset order to find reorderings. For each Stream, it tracks the most
-/// recently sent record that it has seen so far.
+/// Scans each partition in offset order to find reorderings. For each producer (or key), the scan
+/// remembers the highest send number so far. A record with a lower send number is out of order.
 class ReorderingSearch {
 public:
     ReorderingSearch(const Ledger& ledger, OrderOf order) : ledger_(ledger), order_(order) {
@@ -40,8 +40,8 @@ public:
                 const bool is_aborted = ledger_.fate_of(row) == state::TransactionFate::kAborted;
                 if (!row.send.known() || is_aborted) return;
                 if (is_there(row)) return look_at(partition, offset, row.send);
-                // If the first copy was deleted before it was read, the next copy is a duplicate
-                // and not a reordering.
+                // This copy of the record was deleted before it was read. We still mark the record
+                // as seen, so that a later copy counts as a duplicate and not as a reordering.
                 const bool was_kept =
                     row.written != kNoNumber && ledger_.logs().written()[row.written].survives;
                 if (row.fate == OffsetFate::kDeleted && was_kept) {

@@ -10,8 +10,8 @@ namespace assize::checkers {
 /// Selects which sends are compared: all sends to a partition, or only sends with the same key.
 enum class OrderOf : std::uint8_t { kPartition, kKey };
 
-/// Two sends whose offsets are in the opposite order of the sends. Both sends come from the same
-/// incarnation of a producer.
+/// Two sends of which the later send has the lower offset. Both sends come from the same producer,
+/// with no restart between them.
 struct Reordering {
     state::SendRef earlier;
     state::RecordLocation earlier_at;

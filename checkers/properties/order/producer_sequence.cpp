@@ -88,8 +88,9 @@ void ProducerSequence::append(const model::BatchAppended& fact, const sim::Event
     }
 }
 
-/// A follower accepts the epoch of a marker even if that epoch is lower than the previous epoch,
-/// because the producer's state may have expired on the leader.
+/// Handles a replicated marker whose producer epoch is lower than the last epoch in the follower's
+/// log. The follower accepts such a marker, because the producer's state may have expired on the
+/// leader. We then forget the producer's last batch.
 /// Source: Kafka, ProducerAppendInfo.checkProducerEpoch.
 void ProducerSequence::follow_lower_epoch(const model::BatchAppended& marker,
                                           const sim::Event& event) {

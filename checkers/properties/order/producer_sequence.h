@@ -14,11 +14,14 @@
 
 namespace assize::checkers {
 
-/// Checks producer.sequence: in each leader's log, the sequence numbers for a producer id and epoch
-/// must have no gaps and no duplicates. A producer's epochs must increase, and each epoch must
-/// start with sequence number 0, even if a marker started the epoch. A batch that is recognized as
-/// a duplicate must be in the log (`producer_state_matches_log`). A producer must not have more
-/// batches in flight than a log can recognize as duplicates (`at_most_five_in_flight`).
+/// Checks producer.sequence, which consists of these rules for each leader's log:
+/// - The sequence numbers for a producer id and producer epoch have no gaps and no duplicates.
+/// - A producer's epochs increase. Each epoch starts with sequence number 0, even if a marker
+///   started the epoch.
+/// - If the leader treats a batch as a duplicate, the batch is in the log
+///   (`producer_state_matches_log`).
+/// - A producer has no more batches in flight than the leader remembers for detecting duplicates
+///   (`at_most_five_in_flight`).
 ///
 /// A producer's first batch in a log may have any sequence number. This also applies after the log
 /// has removed the producer's state. After a truncation or a restart, the sequence numbers continue

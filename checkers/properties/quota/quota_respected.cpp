@@ -76,8 +76,8 @@ QuotaRespected::Quota QuotaRespected::quota_of(const model::QuotaCharged& charge
     const std::string user = fmt::format("user {}", charge.user);
     const std::string client = fmt::format("client-id {}", charge.client_id);
     const std::string both = user + " and " + client;
-    // The quota entities in Kafka's documented order of precedence. Each entity is paired with the
-    // clients that share its quota.
+    // The quota entities in Kafka's documented order of precedence. In each pair, the first string
+    // is the entity, and the second string identifies the clients that share its quota.
     const std::pair<std::string, const std::string&> entities[] = {
         {both, both},
         {user + " and default client-id", both},

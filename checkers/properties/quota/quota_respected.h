@@ -20,11 +20,12 @@ namespace assize::checkers {
 /// applied. In the following rules, n is the number of quota windows:
 ///
 /// - A client without a quota is never throttled.
-/// - A client waits at least until its bytes from the last n windows fit the quota of n + 1
-///   windows. It waits at most until its bytes from the last n + 1 windows fit the quota of n - 1
-///   windows. Over many windows, its rate is therefore near its quota.
+/// - A throttle time has a lower and an upper bound, which keep the client's average rate near its
+///   quota. The lower bound is the time that the bytes of the last n windows need at the quota's
+///   rate, minus n + 1 windows. The upper bound is the time that the bytes of the last n + 1
+///   windows need, minus n - 1 windows.
 /// - A throttled connection is not served until its throttle time has passed.
-/// - A client is throttled if it uses the mutation quota of 2n windows within n windows.
+/// - A client is throttled if its mutations in n windows are more than twice its quota.
 /// - A node must not repeatedly reject fetches that are too large to ever fit the quota. Kafka does
 ///   not guarantee this if the response contains only one batch.
 ///
@@ -55,8 +56,8 @@ private:
         const Record* record = nullptr;  // Null if the client has no quota.
         /// The last record that removed a quota that would apply to this client.
         const Record* removal = nullptr;
-        /// Identifies the clients that share the quota. It is the quota entity, with each default
-        /// replaced by the actual name.
+        /// Identifies the clients that share the quota. For example, a default quota for users
+        /// applies to each user separately, so this field then names the actual user.
         std::string clients = {};
     };
     /// The amounts that a node has accepted from the clients that share a quota.
@@ -80,14 +81,15 @@ private:
                 std::string observed, std::vector<WitnessStep> witness,
                 Anomaly anomaly = Anomaly::kBrokenQuota);
 
-    /// In the order in which the controllers created them. The committed records are in log order.
+    /// The quota records, in the order in which the controllers created them. For committed
+    /// records, this is also their order in the metadata log.
     std::vector<Record> records_;
     bool is_metadata_lost_ = false;
     /// Keyed by node, quota key and Quota::clients.
     std::map<std::tuple<Node, std::string, std::string>, Usage> usage_;
     std::map<std::tuple<Node, sim::HostId, sim::Port>, Connection> connections_;
-    /// For each client whose most recent fetches were too large for its quota, the first of these
-    /// fetches.
+    /// Tracks the clients whose fetches keep being rejected as too large for their quota. The value
+    /// is the first rejected fetch of the current series.
     std::map<std::tuple<Node, std::string, std::string>, sim::EventId> refusals_;
     sim::Instant throttled_until_ = sim::Instant::origin();
     Findings findings_{.property = Property::kQuotaRespected};

@@ -32,9 +32,9 @@ public:
     /// reasons are kept.
     const std::vector<AccessRefusal>& all() const { return all_; }
     std::int64_t count() const { return count_; }
-    /// Returns an explanation such as "consumer-1 has no access: ...". Returns std::nullopt unless
-    /// the process received an authentication or authorization error at or after `since`, and a
-    /// node has rejected a client on the process's host.
+    /// Explains why a process has no access, as in "consumer-1 has no access: ...". Two conditions
+    /// must hold. The process received an authentication or authorization error at or after
+    /// `since`, and a node has rejected a client on the same host. Otherwise, returns std::nullopt.
     std::optional<std::string> why_refused(const std::string& process,
                                            const ProcessHistory& processes,
                                            sim::Instant since = sim::Instant::origin()) const;

@@ -14,10 +14,11 @@ namespace assize::checkers {
 /// Checks security.authenticated: a request may reach a handler only from a connection that has a
 /// valid login. The request must have the principal of that login.
 ///
-/// A login is valid if the client offered a credential that the node had, returned the server's
-/// nonce, and re-authenticated as the same user within connections.max.reauth.ms. A certificate is
-/// valid between its two dates, according to the clock of the host that verifies it. Real clients
-/// do not report which credential they offered, so we only check that their user has a credential.
+/// For a valid login, the client must offer a credential that the node has, and must return the
+/// server's nonce. The client must also re-authenticate as the same user within
+/// connections.max.reauth.ms. A certificate is valid from its start date to its end date, according
+/// to the clock of the host that verifies it. Real clients do not report which credential they
+/// offered, so we only check that their user has a credential.
 /// Source: KIP-368; RFC 5802, section 5.1.
 class Authenticated final : public SecurityProperty {
 public:

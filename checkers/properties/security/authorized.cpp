@@ -39,7 +39,8 @@ void Authorized::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::ChannelClosed>()) {
         requests_.erase(link_of(*ended, event));
     } else if (const auto* sent = event.as<model::ProducerBatchSent>()) {
-        // A real client's events and its connections come from different hosts.
+        // We cannot match the batches of a real client to its connections, because the client's
+        // events come from a different host than its connections.
         if (run_.setup().has_real_clients) return;
         senders_.resize(kSendersKept);
         senders_[sent->crc % kSendersKept] = {sent->crc, host_of(event)};
@@ -135,8 +136,8 @@ void Authorized::check_answer(const model::AccessDecided& fact, const Events& ev
                       fmt::format("{}: {}", right.allowed ? "allowed" : "denied", why),
                       {{right.acl ? right.acl->added.decided_at : sim::EventId(0), "the ACL"}});
     }
-    // Among the records that the node has not applied yet, finds the record that revoked this
-    // access.
+    // The decision is correct for the ACLs that the node has applied. However, a newer committed
+    // record may have revoked the access. We search for such a record.
     const SecurityLog::Change* revocation = nullptr;
     for (auto each = log_.changes().rbegin(); fact.allowed && each != log_.changes().rend();
          ++each) {

@@ -15,13 +15,13 @@
 namespace assize::checkers {
 
 /// Checks security.authorized: each authorization decision must be correct for the principal of the
-/// request and for some prefix of the committed ACLs. Each effect of a request must be allowed by a
-/// decision.
+/// request. A node may lag behind the metadata log, so the decision may use an older version of the
+/// committed ACLs. Each effect of a request must be allowed by a decision.
 ///
-/// The prefix that a listener uses must never shrink. For ordinary users, the prefix must include
-/// everything that was committed when the node started. A forwarded request must have the principal
-/// of a client of the forwarding broker. A broker may use its own principal only to create internal
-/// topics.
+/// A listener must never go back to an older version of the ACLs. For ordinary users, the version
+/// must include everything that was committed when the node started. If a broker forwards a
+/// request, the request must have the principal of one of the broker's clients. A broker may use
+/// its own principal only to create internal topics.
 ///
 /// The checked effects are appends, returned or deleted records, committed offsets, and new group
 /// members. They also include changes of topics, topic settings, replicas, leaders, ACLs and
@@ -71,8 +71,9 @@ private:
     void check_answer(const model::AccessDecided& fact, const Events& event);
     void on_effect(const Events& event);
     void on_administration(const Events& event);
-    /// Reports `effect` as a violation, unless a request to the emitting node was granted all of
-    /// `rights` or was granted `instead`.
+    /// Checks that an effect was authorized, and reports a violation if it was not. Some request to
+    /// the node that emitted `event` must have been granted all of `rights`. Alternatively, the
+    /// single permission `instead` is enough.
     void require(const Events& event, std::string_view effect, const std::vector<Right>& rights,
                  const std::optional<Right>& instead = std::nullopt,
                  std::optional<sim::HostId> host = std::nullopt,
@@ -89,8 +90,8 @@ private:
     /// The checksums of recent batches, each with the host of its producer. The index is the
     /// checksum modulo the size of the vector.
     std::vector<std::optional<std::pair<std::uint32_t, sim::HostId>>> senders_;
-    /// The process and the time of the most recent loading of groups. While loading, a coordinator
-    /// reports the existing members as added.
+    /// The coordinator that most recently loaded its groups, and the time of that loading. While
+    /// loading, a coordinator reports the existing members as added, although they sent no request.
     std::optional<std::pair<sim::ProcessId, sim::Instant>> loaded_;
     /// The name and creation time of the newest topic. Its initial settings are written at that
     /// time.

@@ -145,7 +145,8 @@ SecurityLog::Answer SecurityLog::answer(const model::AccessDecided& question, co
         return found;
     };
     if (question.question != model::AccessQuestion::kAnyOfType) return about(question.resource);
-    // Kafka first checks the resource name "hardcode". It then checks one matching resource for
+    // The question is whether the principal may access any resource of the type. Kafka first checks
+    // a dummy resource whose name is literally "hardcode". It then checks one matching resource for
     // each Allow ACL.
     const Answer first = about("hardcode");
     for (const Entry& acl : entries_) {

@@ -53,8 +53,8 @@ public:
         Change added = {};
         std::optional<Change> removed = std::nullopt;
 
-        /// Returns true if this entry is in effect in any log prefix that ends between `from` and
-        /// `end`, inclusive.
+        /// Returns true if this entry was in effect at some point while a node applied the metadata
+        /// log from offset `from` to offset `end`.
         bool is_in(std::int64_t from, std::int64_t end) const {
             return added.offset < end && (!removed || removed->offset >= from);
         }

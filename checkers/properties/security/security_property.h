@@ -17,8 +17,8 @@ namespace assize::checkers {
 /// longest time for which a revoked permission was still used. Other violations are only counted.
 class SecurityProperty : public PropertyChecker {
 public:
-    /// `lacks` is the initial value of Findings::lacks. The checker clears that field when it sees
-    /// that the cluster has the named feature.
+    /// `lacks` names the feature that the guarantee needs, such as "an authorizer". The feature
+    /// counts as missing (Findings::lacks) until the checker sees that the cluster has it.
     /// Requires: `run` must outlive this object.
     SecurityProperty(Property property, std::string_view lacks, const RunState& run)
         : run_(run), log_(run.security()), findings_{.property = property, .lacks = lacks} {}
@@ -38,8 +38,9 @@ protected:
     /// Reports that the emitter of `event` did `what` instead of `expected`.
     void report(const sim::Event& event, const std::string& what, std::string expected,
                 std::vector<WitnessStep> witness = {});
-    /// Reports that the emitter of `event` did `what` although `revocation` was already committed.
-    /// Nothing is reported within the time that a record normally needs to reach a node.
+    /// Reports that a node did `what` although `revocation` was already committed. The node is the
+    /// emitter of `event`. Nothing is reported shortly after the commit, because a metadata record
+    /// needs some time to reach the node.
     void report_stale(const sim::Event& event, const std::string& what,
                       const SecurityLog::Change& revocation);
     /// Adds a violation without raising the alarm. Used for violations that are detected only at

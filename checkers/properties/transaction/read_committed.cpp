@@ -46,9 +46,9 @@ Opened opened_by(const WrittenBatch& batch, std::uint32_t marker, const state::L
     return opened;
 }
 
-/// For a batch in a deleted topic, returns the producer's next committed marker, or kNoNumber. The
-/// last leader may have lost that marker. Because no election followed, we cannot know whether the
-/// other replicas had the marker.
+/// Finds the marker that closed a batch in a deleted topic. We use the producer's next committed
+/// marker, even if the last leader lost that marker. No election followed, so the other replicas
+/// may still have had the marker. Returns kNoNumber if there is no such marker.
 std::uint32_t marker_before_deletion(const WrittenBatch& batch, const state::Logs& logs) {
     if (!logs.partitions()[batch.partition].topic_deletion()) return kNoNumber;
     const auto found = std::ranges::find_if(logs.written(), [&](const WrittenBatch& each) {
@@ -172,8 +172,8 @@ private:
             return;
         }
         const Opened* open = stable_[read_span.partition].open_at(delivery.offset, delivery.event);
-        // If the transaction started after the read, it belongs to a newer log that replaced the
-        // log that the reader saw.
+        // We ignore a transaction that started after the read. Such a transaction belongs to a
+        // later leader's log, which the reader did not see.
         if (open && open->began < delivery.event)
             found_.push_back({&read_span, delivery, *row, *open});
     }

@@ -78,8 +78,8 @@ MissingCheck check_of_topics(std::string sentence, const std::string& from, cons
                      from.empty() ? "" : "from = \"" + from + "\", ", to)}};
 }
 
-/// Returns a check that the scenario does not request but probably should, because the application
-/// reported IDs or looks like a pipeline.
+/// Suggests a check that is missing from the scenario. A check is suggested if the application
+/// reported IDs, or if its traffic looks like a pipeline.
 std::optional<MissingCheck> missing_check(const Traffic& traffic,
                                           const std::vector<Delivery>& all) {
     if (!traffic.history.accepted().empty() && !has_delivery_of_accepted(all)) {
@@ -97,8 +97,9 @@ std::optional<MissingCheck> missing_check(const Traffic& traffic,
         pipeline->from, pipeline->to);
 }
 
-/// Marks the guarantees that depend on an unchecked application as undecided. Requests show which
-/// records a group received, but not which records the application processed.
+/// Some guarantees depend on the application as well as on the cluster. This function marks such a
+/// guarantee as undecided unless the checks of the application passed. The requests alone are not
+/// enough: they show which records a group received, but not which records it processed.
 void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
     const auto holds = [&](Property property) {
         return verdict.find(property)->status == Status::kHeld;

@@ -11,8 +11,8 @@ namespace assize::checkers::app {
 
 namespace {
 
-/// If work has been idle for the timeout (`patience`) divided by this number, the checker can no
-/// longer tell whether the work advances.
+/// Work counts as stuck after it has been idle for the timeout (`patience`). Work that has been
+/// idle for a shorter time, but for at least `patience / kDoubtDivisor`, counts as doubtful.
 constexpr std::int64_t kDoubtDivisor = 4;
 
 std::string whole_seconds(sim::Duration duration) {
@@ -77,9 +77,9 @@ sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
     return stalled;
 }
 
-/// Returns true if the client that started `work` is still running. A client that has lost its
-/// connection may hang or may have exited. Such a client counts as running if its command still
-/// runs and has made no other progress since then.
+/// Returns true if the client that started `work` is still running. If the client has lost its
+/// connection, we cannot see whether the client hangs or has exited. We then assume that it hangs
+/// if its command still runs and the command has made no other progress since then.
 bool ClientProgress::still_runs(const UnfinishedWork& work, Command command) const {
     const auto found = connections_.find(work.origin.socket);
     if (found == connections_.end()) return false;
@@ -122,8 +122,8 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
     verdict.witness = work.witness;
     verdict.witness.push_back({work.advanced.event, "its last step"});
     keep_few(verdict.witness);
-    // Timelines mark the last step as the violation, so the end of a fault must not be the last
-    // step.
+    // Add the end of the last fault to the witness, unless it would become the last step. A
+    // timeline would mark the last step as the violation.
     if (healed_by_ < work.advanced.event || verdict.witness.empty() ||
         healed_by_ >= verdict.witness.back().event) {
         return;

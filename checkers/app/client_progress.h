@@ -62,8 +62,9 @@ public:
 
     // --- The end of the session. A client that exits by itself never counts as stuck.
 
-    /// Call stop() before the clients are stopped. It marks the last observed work as stuck if the
-    /// work has not advanced for `patience`. Only the first call has an effect.
+    /// Marks unfinished work as stuck if it has not advanced for `patience`. The work is taken from
+    /// the last call of observe(). Call stop() before the clients are stopped. Only the first call
+    /// has an effect.
     enum class Command : bool { kNone, kRuns };
     void stop(sim::Instant now, sim::Duration patience, Command command);
     /// Records that the whole application is stuck. `lacks` describes the unfinished work.

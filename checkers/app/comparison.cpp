@@ -59,7 +59,8 @@ public:
         const bool is_complete = traffic_.history.completed().has_value();
         if (delivery_.from.empty()) return is_complete;
         if (traffic_.is_committed(input, groups_)) return true;
-        // A test may read only a few records and exit, unless the scenario declares the delivery.
+        // If the scenario does not declare the delivery, the application may be a test that reads
+        // only a few records and exits. Its exit therefore does not make an input due.
         if (!is_complete || delivery_.is_default) return false;
         return could_read_all_ || !traffic_.fetches_of(input).empty();
     }
@@ -127,9 +128,11 @@ public:
     }
 
 private:
-    /// For one identity, the number of outputs that belong to other deliveries into the same topic.
+    /// Several deliveries can write to the same topic. A Share is the number of outputs with one
+    /// identity that belong to the other deliveries.
     struct Share {
-        /// The minimum. It includes only earlier deliveries, so that each loss is counted once.
+        /// The lower bound. It counts only the deliveries that are listed before the current
+        /// delivery. Otherwise two deliveries would report the same lost output.
         std::int64_t least = 0;
         std::int64_t most = 0;
     };
@@ -244,8 +247,9 @@ private:
             found_.first_lost = std::move(one);
     }
 
-    /// Reduces the counts to allow for records without an identity and for damaged report lines.
-    /// Each such record or line may explain one apparent violation.
+    /// Reduces the numbers of violations if some data could not be identified. A record without an
+    /// identity, or a damaged report line, may be the match that seems to be missing. Each of them
+    /// can therefore explain one apparent violation.
     void allow_for_blind(std::int64_t blind_inputs, std::int64_t blind_outputs) {
         has_blind_ = blind_inputs + blind_outputs > 0;
         if (delivery_.to.empty()) blind_outputs += traffic_.history.damaged_lines();

@@ -25,18 +25,21 @@ struct Comparison {
     /// transactions (Adya's anomaly G1a).
     std::int64_t aborted = 0;
     std::optional<Case> first_aborted = std::nullopt;
-    /// The reasons why a guarantee is undecided although no violation was found. An empty string
-    /// means that the guarantee held.
+    /// If no violation was found, these two fields say why at-least-once (`doubt_of_loss`) or
+    /// at-most-once (`doubt_of_repeat`) is undecided. An empty string means that the guarantee
+    /// held.
     std::string doubt_of_loss = {};
     std::string doubt_of_repeat = {};
 };
 
 /// Counts the inputs of a delivery that have no output or too many outputs (docs/applications.md).
 ///
-/// An identity must appear in the output once for each send that wrote it to the input. The
-/// identity may appear once for each copy in the input log. An input without an output counts as
-/// lost only if the output can no longer arrive. This is true if the group has committed an offset
-/// past the input, or if the application has finished all its work.
+/// Each send that wrote an identity to the input requires one output with that identity. More
+/// outputs are allowed if the input log has duplicates, up to one output for each copy in that log.
+///
+/// An input without an output counts as lost only if the output can no longer arrive. That is the
+/// case when the group has committed an offset past the input, or when the application has finished
+/// all its work.
 /// Requires: `delivery` is an element of `all`.
 Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
                    const Traffic& traffic);

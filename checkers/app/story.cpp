@@ -144,8 +144,8 @@ private:
     }
 
     std::string why_unsent() {
-        // Assize reads a report line shortly after the application wrote the line. The stop of a
-        // copy can therefore appear before the last lines of that copy.
+        // Assize reads each report line with a short delay. The trace can therefore show that a
+        // copy of the application stopped before it shows the last lines that the copy wrote.
         constexpr sim::Duration kMoment = sim::Duration::seconds(1);
         const AppHistory& history = traffic_.history;
         const sim::Instant at =

@@ -34,7 +34,7 @@ struct AppSetup {
     /// The simulated consumers and groups. They are not part of the application.
     std::set<std::string> simulated_consumers = {};
     std::set<std::string> simulated_groups = {};
-    /// The topics to which the scenario's producers sent only a part of their records.
+    /// The topics that did not get all their planned records from the scenario's producers.
     std::set<std::string> partly_fed = {};
 };
 
@@ -95,9 +95,10 @@ public:
     /// These functions return the topics that real clients used, in the order of first use.
     std::vector<std::string> topics_read() const;
     std::vector<std::string> topics_written() const;
-    /// Returns a delivery if the traffic looks like a pipeline: after real consumers have started
-    /// to read one topic, real producers write about as many records to a topic that they do not
-    /// read. Internal topics, such as _schemas and those of Kafka Streams, do not count.
+    /// Returns a delivery if the traffic looks like a pipeline. In a pipeline, real consumers first
+    /// start to read one topic. Real producers then write about as many records to another topic,
+    /// which the real consumers do not read. Internal topics, such as _schemas and the topics of
+    /// Kafka Streams, do not count.
     std::optional<Delivery> apparent_pipeline() const;
     /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;

@@ -146,7 +146,8 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
             commands.back().parser->group(group.heading);
         }
     }
-    // The footer is set last, because commands that are added later would inherit it.
+    // Set the footer only after all commands have been added. Otherwise the commands would inherit
+    // it.
     line.footer(kHowToStart);
 
     // Treat "help run" as "run --help". If the command is unknown, do not add --help, so that the

@@ -289,8 +289,8 @@ std::vector<BlockedLink> read_blocked_links(const World& world) {
             if (from != to) add(from->name(), to->name(), network.passage(from->id(), to->id()));
         }
     }
-    // A link of a single client.id is listed only if its state differs from the link that all real
-    // clients share.
+    // All real clients share one link to each node, but a fault can affect a single client.id. List
+    // the link of a client.id only if its state differs from the state of the shared link.
     for (const auto& [id, number] : world.real_client_ids()) {
         const sim::HostId part = world.host_of_real_client(id);
         const sim::HostId whole = sim::whole_host(part);

@@ -50,7 +50,8 @@ public:
     const model::broker::Broker* broker(std::optional<model::BrokerId> id) const;
     const model::replication::Partition* replica(std::optional<model::BrokerId> id,
                                                  std::string_view topic, std::int32_t index) const;
-    /// Returns the leader's replica, if the metadata and the replica agree that it is the leader.
+    /// Returns the leader's replica. Returns null unless the metadata and the replica itself agree
+    /// that the replica is the leader.
     const model::replication::Partition* leader(std::string_view topic, std::int32_t index) const;
 
 private:

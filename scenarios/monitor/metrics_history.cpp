@@ -35,7 +35,8 @@ void MetricsHistory::after_step(const World& world) {
     }
     if (now < next_) return;
     add(next_, read_scrape(world, *counters_));
-    // The last scrape is never dropped, however large it is.
+    // Double the interval only if the scrape that was just added would be kept. The samples may
+    // therefore exceed kSamplesMax for a while.
     while (samples_ > kSamplesMax && next_ % (2 * interval_) == 0) double_interval();
     next_ += interval_;
 }

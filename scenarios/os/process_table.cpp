@@ -23,7 +23,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Lists a folder in /proc. Errors only shorten the list, because a process may end at any time.
+/// Lists a folder in /proc. If an error occurs, returns the entries that were read so far. Errors
+/// are normal here, because a process may end at any time.
 std::vector<std::filesystem::path> entries_in_proc(const std::string& folder) {
     std::vector<std::filesystem::path> entries;
     std::error_code error;
@@ -38,8 +39,8 @@ std::vector<std::filesystem::path> entries_in_proc(const std::string& folder) {
 inet_diag_req_v2 request_for_peer_of(int descriptor) {
     inet_diag_req_v2 request{};
     const auto copy_end = [&](int (*get)(int, sockaddr*, socklen_t*), __be16& port, __be32* host) {
-        // This struct also holds an IPv4 address. The port has the same offset, and the IPv4 host
-        // is stored in sin6_flowinfo.
+        // A sockaddr_in6 is reused here for IPv4 addresses. The port has the same offset in both
+        // families, and an IPv4 host address ends up in the field sin6_flowinfo.
         sockaddr_in6 address{};
         socklen_t size = sizeof address;
         get(descriptor, reinterpret_cast<sockaddr*>(&address), &size);

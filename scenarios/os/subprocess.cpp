@@ -78,7 +78,8 @@ void write_errno(int file) {
 /// Sets up the child process, and executes the program. Returns only if the program cannot be
 /// started.
 void become_child(const std::vector<std::string>& command, const ChildOptions& options) {
-    // Use a new session, because a background process group must not read from the terminal.
+    // Start a new session, and not only a new process group. A background process group in the same
+    // session would be stopped if it read from the terminal.
     setsid();
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (options.output == StandardOutput::kToStandardError) dup2(STDERR_FILENO, STDOUT_FILENO);
@@ -131,7 +132,8 @@ void kill_descendants() {
     sigset_t before;
     sigfillset(&all);
     sigprocmask(SIG_SETMASK, &all, &before);
-    // The guardian takes its own session and name, so that signals aimed at its parent miss it.
+    // The guardian gets its own session and name, so that a signal for the parent's process group
+    // or name does not reach the guardian.
     setsid();
     prctl(PR_SET_NAME, "guardian");
     prctl(PR_SET_CHILD_SUBREAPER, 1);

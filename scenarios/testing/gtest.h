@@ -67,8 +67,8 @@ inline bool has_reported_failure() {
 
 inline void assert_in_property(const char* file, int line, const Plan& plan, std::string property,
                                CaveatPolicy caveats = {}) {
-    // Discard the case if a failure has already been reported. RapidCheck repeats a failed case to
-    // shrink its arguments, and each repetition would shrink a plan again.
+    // After a failure, RapidCheck calls the property again and again to shrink its arguments. Each
+    // call would shrink a plan again, so discard the case if a failure is already reported.
     current_case.is_reported = has_reported_failure();
     if (current_case.is_reported) RC_DISCARD("See the failure above.");
     if (::testing::Test::HasFailure()) {

@@ -96,7 +96,8 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
         return wanted.empty() || each.property == wanted || ends_process(each);
     });
     if (failure == outcome.failures.end()) return check_without_failure(outcome);
-    // A missing expected violation cannot be shrunk, because even an empty plan fails in that way.
+    // Do not shrink a plan that failed because an expected violation did not occur. Even an empty
+    // plan fails in that way.
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }

@@ -7,9 +7,10 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the event since which the consumer may have been waiting to validate the last position
-/// of a read span (KIP-320). This event is the validation request. If the consumer sent no request,
-/// the event is the election of a leader that the consumer may not have reached.
+/// After a leader change, a consumer must validate its position (KIP-320). Returns the event at
+/// which the consumer may have started to wait for the validation of its last position in the read
+/// span. Normally this event is the validation request. The consumer may also have failed to reach
+/// the new leader, and so sent no request. The event is then the election of that leader.
 std::optional<sim::EventId> validation_at_end(const Observation& seen,
                                               const state::ReadSpan& read_span) {
     const state::Ledger& ledger = seen.ledger();

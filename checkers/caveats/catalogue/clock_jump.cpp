@@ -52,8 +52,9 @@ void add_early_tombstones(Observation& seen) {
     }
 }
 
-/// A coordinator stores wall-clock timestamps for assignments and transactions, and does not act
-/// before the stored time. Any replica of the coordinator's log may have been the coordinator.
+/// A coordinator stores wall-clock timestamps for assignments and transactions, and measures its
+/// timeouts from these timestamps. A clock jump can therefore make the coordinator act late. This
+/// function checks the clock of every broker that has led the coordinator's partition `log`.
 std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::string& log,
                                          std::string_view setting, sim::Duration late_by) {
     const PartitionShadow* logs = seen.losses().logs_of(log);

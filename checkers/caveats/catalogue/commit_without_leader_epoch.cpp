@@ -12,8 +12,9 @@ bool commits_leader_epoch(const Observation& seen, const std::string& name) {
     return !consumer || !consumer->membership || consumer->membership->commits_leader_epoch;
 }
 
-/// A worker that does not know the leader epochs of its results cannot detect that a broker is out
-/// of date.
+/// A pipeline worker restores its state by reading its earlier results. If the worker does not know
+/// the leader epochs of the results, it cannot detect that a broker is out of date. The worker may
+/// then restore only a part of its state.
 void add_partial_restores(Observation& seen) {
     for (const GroupDelivery::Part* part : seen.parts()) {
         if (!part->wrong_folds.first) continue;

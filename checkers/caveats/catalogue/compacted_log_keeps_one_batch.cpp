@@ -8,8 +8,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns the compaction that may have removed a rejected batch before the broker that rejected
-/// the batch had copied it.
+/// A broker has rejected the retry of a batch as out of order. One possible reason is that
+/// compaction removed the original batch before this broker copied the log. Returns the event of
+/// that compaction, or std::nullopt if this reason does not apply.
 std::optional<sim::EventId> cleaning_before_copy(const state::Logs& logs,
                                                  const state::OutOfOrder& refusal) {
     const auto refused =

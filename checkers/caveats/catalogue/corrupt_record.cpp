@@ -11,8 +11,8 @@ namespace assize::checkers {
 
 namespace {
 
+/// Kafka does not repair a corrupt record in the leader's log, and does not elect another leader.
 /// Followers fetch the corrupt record again and again, and may leave and rejoin the ISR meanwhile.
-/// Kafka does not repair the record, and the broker remains the leader.
 void add_corrupt_leaders(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         const auto damage = damage_at_leader(partition, seen.run());

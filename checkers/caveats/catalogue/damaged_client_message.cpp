@@ -5,9 +5,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The checksum does not cover the base offset of a batch. A consumer can therefore receive a
-/// record twice: once at an offset where no leader wrote the record, and once at the correct
-/// offset.
+/// The checksum does not cover the base offset of a batch, so a consumer accepts a batch whose
+/// offset was damaged on the network. The consumer can then receive a record twice: once at the
+/// wrong offset, and once at the correct offset.
 void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
                                   const Cause& cause) {
     const auto is_invented = [&](const state::RecordLocation& at) {

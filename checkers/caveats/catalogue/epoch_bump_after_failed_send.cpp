@@ -11,8 +11,9 @@ void observe_epoch_bump_after_failed_send(Observation& seen) {
         const std::uint32_t producer = each.duplicate.send.producer;
         const ProducerSetup* setup = seen.setup().producer(sends.producer_name(producer));
         if (setup && setup->is_real) {
-            // The requests of a real producer do not show that a send timed out. But a timeout is
-            // the only reason for a new epoch, unless a leader rejected a sequence number.
+            // We cannot see the send timeouts of a real producer, so we infer them. A producer
+            // bumps its epoch only after a send timed out or a leader rejected a sequence number.
+            // If there was no rejection, a send must have timed out.
             if (each.first.sent == state::kNoNumber || !refusals_of(seen.ledger(), each).empty())
                 continue;
             add_epoch_bump(seen, each,

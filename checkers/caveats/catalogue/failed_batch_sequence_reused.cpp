@@ -17,9 +17,9 @@ bool has_expired(const Observation& seen, state::SendRef ref) {
     return !producer || !batch || batch->waited < producer->request_timeout;
 }
 
-/// Returns true if the producer used the same epoch for the transaction `later`, although a batch
-/// of the earlier transaction failed. A producer does not request a new epoch if the failure
-/// happens during a commit.
+/// Returns true if the producer still used the epoch of the send `failed` in the transaction
+/// `later`. Normally a producer requests a new epoch after a batch has failed. It does not do so if
+/// the batch fails during a commit.
 /// Source: Kafka, TransactionManager.maybeTransitionToErrorState.
 bool keeps_epoch(const Observation& seen, const state::Send& failed, std::uint32_t later) {
     if (failed.transaction == later) return true;

@@ -10,8 +10,8 @@ namespace assize::checkers {
 namespace {
 
 /// The broker reports the failed directory, and the controller elects other leaders for the
-/// partitions in that directory. If the broker still leads a partition, a problem of that partition
-/// therefore has another cause.
+/// partitions in that directory. A partition that the broker still leads is therefore not in the
+/// failed directory, and this caveat does not explain its problems.
 void add_offline_replicas(Observation& seen, const std::string& node, const Cause& cause) {
     seen.add({Anomaly::kNoRecovery}, {.node = node}, cause);
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == node; };

@@ -10,8 +10,9 @@ namespace {
 constexpr const char* kTookLaterBatch =
     "the log had no batch from the producer, and accepted a later batch before an earlier one";
 
-/// Once the later batch is acknowledged, the earlier batch can never be next in sequence. The
-/// producer then retries the earlier batch in the same epoch until the batch expires.
+/// A later batch has overtaken an earlier batch and has been acknowledged. The leader now always
+/// rejects the earlier batch, because its sequence number is too low. The producer retries the
+/// earlier batch in the same producer epoch until the batch expires.
 /// Source: TransactionManager.canRetry.
 void add_expired_sends(Observation& seen, const state::OutOfOrder& refusal) {
     const state::Ledger& ledger = seen.ledger();

@@ -9,10 +9,11 @@ namespace assize::checkers {
 
 namespace {
 
-/// The high watermark also waits for a follower outside the ISR if the follower caught up recently,
+/// The high watermark waits for the ISR, and also for any other follower that caught up recently
 /// according to the leader's wall clock. The leader recomputes the high watermark only after an
-/// append, a fetch from a new offset, or an ISR change. A coordinator responds only when all its
-/// records are committed.
+/// append, a fetch from a new offset, or an ISR change. Without such an event, the high watermark
+/// stays behind. A group is then stuck, because its coordinator responds only when all the
+/// coordinator's records are committed.
 void observe_high_watermark_waits_for_follower(Observation& seen) {
     for (const std::string& group : seen.groups()) {
         const std::string partition = seen.run().offsets_partition_of(group);

@@ -56,8 +56,9 @@ void add_uses_of_send(Observation& seen, state::SendRef send, const Cause& cause
     }
 }
 
-/// After a retriable error, the producer resends the same batch, so only the reported result can be
-/// wrong. After any other error, the producer may split the batch or use new sequence numbers.
+/// Handles an injected error for a batch that was in fact written. After a retriable error, the
+/// producer resends the same batch, so only the reported result can be wrong. After any other
+/// error, the producer may split the batch or use new sequence numbers.
 void add_denied_write(Observation& seen, const InventedError& answer) {
     if (names_in(kErrorsAfterAppend).contains(answer.error)) return;
     if (answer.is_retriable && answer.replaced.empty()) return;
@@ -88,7 +89,8 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
     });
 }
 
-/// The producer treats the error as an acknowledgement without an offset.
+/// Handles an injected DUPLICATE_SEQUENCE_NUMBER, which the producer treats as a success. The send
+/// is acknowledged without an offset, although its records were not written.
 void add_pretended_write(Observation& seen, const InventedError& answer) {
     const state::Ledger& ledger = seen.ledger();
     const Cause cause = cause_in(answer, "although the records were not written");

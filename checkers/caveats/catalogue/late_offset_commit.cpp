@@ -7,7 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// This caveat does not cover an offset that arrives after the end of its transaction.
+/// Returns true if the commit of `newer` overtook the commit of `offset`. A late transactional
+/// commit does not count, because this caveat does not cover transactions.
 bool is_late(const state::Commits::OfPartition& commits, const state::CommittedOffset& offset,
              const state::CommittedOffset& newer) {
     return commits.is_overtaken(offset, commits.request_of(newer)) &&

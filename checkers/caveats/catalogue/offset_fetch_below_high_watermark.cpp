@@ -4,7 +4,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The coordinator must return an offset once the high watermark has passed its commit record.
+/// Explains a stale OffsetFetch response only if the missing commit was not yet below the
+/// coordinator's high watermark. The coordinator must return every commit below that watermark.
 void observe_offset_fetch_below_high_watermark(Observation& seen) {
     for (const StaleFetch& each : seen.stale_fetches()) {
         if (each.require_stable || each.high_watermark > each.committed.written_at) continue;

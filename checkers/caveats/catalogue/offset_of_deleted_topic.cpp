@@ -9,9 +9,10 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns true if a member used a position from the read span `old` after the topic was deleted.
-/// Either the member moved to that position in the partition `number`, or a commit of the position
-/// was still in progress.
+/// Returns true if a member carried `position` over from a deleted topic to the new partition
+/// `number`. `old` is the member's read span in the deleted topic. This can happen in two ways: the
+/// member moves to the position in the new partition, or its commit of the position ends after the
+/// deletion.
 bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, sim::EventId deleted,
                      std::uint32_t number, std::int64_t position) {
     using enum model::PositionReason;
@@ -34,9 +35,10 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
             std::ranges::any_of(ledger.read_spans().all(), goes_on));
 }
 
-/// Returns a cause if a member carried `position` over from a deleted partition that had the same
-/// name as the partition `number`. An offset that the coordinator kept through the last deletion
-/// does not count as carried over. Pass kNoNumber as `group` to match any group.
+/// The partition `number` may belong to a topic that was deleted and created again. Returns a cause
+/// if a member carried `position` over from the old topic to the new topic. It does not count if
+/// the coordinator merely kept the offset through the last deletion. Pass kNoNumber as `group` to
+/// match any group.
 std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint32_t group,
                                          std::uint32_t number, std::int64_t position) {
     const auto& logs = ledger.logs().partitions();
@@ -62,9 +64,9 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
     return std::nullopt;
 }
 
-/// An offset that a consumer commits or seeks to carries the leader epoch of its record. If the
-/// partition's metadata has a lower epoch, the consumer treats the metadata as stale and fetches
-/// nothing.
+/// When a consumer commits or seeks to an offset, it keeps the leader epoch of the record at that
+/// offset. A recreated partition can have a lower leader epoch than the record from the old topic.
+/// The consumer then treats the partition's metadata as stale, and fetches nothing.
 /// Source: Metadata.updateLatestMetadata.
 void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std::int64_t position) {
     const state::Ledger& ledger = seen.ledger();

@@ -62,8 +62,9 @@ void observe_producer_id_expired(Observation& seen) {
         if (ledger.logs().at(later.partition).expired.empty()) continue;
         sim::EventId until = later.written;
         if (each.earlier_at.written != state::kNoNumber) {
-            // The log rejects a batch with an old epoch even if the sequence numbers have no gap.
-            // So the producer id may also have expired later, just before that batch was written.
+            // A log that knows the producer rejects a batch with an old producer epoch, whatever
+            // its sequence number is. If the log accepted such a batch, the producer id may have
+            // expired as late as just before that append.
             const state::WrittenBatch& earlier = ledger.logs().written()[each.earlier_at.written];
             if (earlier.producer_epoch < later.producer_epoch)
                 until = std::max(until, earlier.written);

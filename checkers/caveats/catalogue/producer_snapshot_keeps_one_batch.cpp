@@ -7,7 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A broker also rebuilds the producer state from a snapshot after a truncation.
+/// A broker rebuilds its producer state from a snapshot after a restart, and also after a
+/// truncation.
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto refusals = refusals_of(seen.ledger(), each);

@@ -8,8 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The last member stays in the ISR, so no leader is elected until a reassignment adds that member
-/// to the replicas again.
+/// The last ISR member stays in the ISR even though it is no longer a replica. No leader can be
+/// elected until another reassignment makes that broker a replica again.
 void observe_reassignment_drops_isr(Observation& seen) {
     add_losses(seen, Loss::Cause::kIsrDropped);
     for (const std::string& partition : seen.run().partitions()) {

@@ -7,7 +7,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// If the topic is created again, the broker becomes neither leader nor follower of the partition.
+/// A reassignment has left a log of a deleted topic on a broker. If the topic is created again,
+/// that broker rejects the new partition, and becomes neither its leader nor its follower.
 void observe_reassignment_recreates_deleted_log(Observation& seen) {
     for (const auto& [key, replica] : seen.trackers().recreated_replicas.all()) {
         if (!replica.refused_at) continue;

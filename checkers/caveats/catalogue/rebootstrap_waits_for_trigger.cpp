@@ -10,8 +10,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A client bootstraps again when all its known brokers are in reconnect backoff. If the client
-/// tries several brokers in turn, the backoff of each broker may end before its next turn.
+/// A client bootstraps again when all its known brokers are in reconnect backoff at the same time.
+/// With several brokers this may never happen, because the backoff of one broker can end while the
+/// client tries the next broker.
 void observe_rebootstrap_waits_for_trigger(Observation& seen) {
     const Healing& healing = seen.run().healing();
     for (const ConsumerSetup& consumer : seen.setup().consumers) {

@@ -5,8 +5,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A broker replaces the znode of an earlier session only if the broker knows that it registered in
-/// that session.
+/// A broker may find its own registration znode from an earlier ZooKeeper session. The broker
+/// replaces the znode only if it knows that it created the znode. If the response to that creation
+/// was lost, the broker cannot register.
 void observe_registration_blocked_by_own_session(Observation& seen) {
     for (const auto& [process, broker] : seen.trackers().blocked_registrations.brokers()) {
         if (!broker.blocked_at) continue;

@@ -7,9 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The marker recreates the state of an expired producer, but without a sequence number. The
-/// producer can recover only with a new epoch. But it does not request a new epoch if its batch
-/// fails during a commit.
+/// A transaction marker arrives after the log has forgotten the producer. The marker recreates the
+/// producer's state, but without a sequence number. The producer now needs a new epoch to continue.
+/// However, a producer does not request a new epoch if its batch fails during a commit.
 void observe_repeated_marker_forgotten_producer(Observation& seen) {
     if (seen.setup().transaction_version >= 2) return;
     const auto& logs = seen.ledger().logs().partitions();

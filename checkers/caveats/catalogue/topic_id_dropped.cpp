@@ -8,8 +8,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The next controller gives the topic a new id. Replicas whose log has the old id reject the
-/// controller's LeaderAndIsr requests with INCONSISTENT_TOPIC_ID.
+/// If a topic's znode has lost the topic id, the next controller gives the topic a new id. The logs
+/// of the replicas still have the old id, so the brokers reject the controller's LeaderAndIsr
+/// requests with INCONSISTENT_TOPIC_ID.
 void observe_topic_id_dropped(Observation& seen) {
     const WhiteBox& box = seen.run().white_box();
     for (const auto& [name, topic] : box.zookeeper()->znodes().topics()) {

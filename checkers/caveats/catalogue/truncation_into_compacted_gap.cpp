@@ -8,8 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The last offsets of a log can contain no records, but a follower advances only by the records
-/// that it receives.
+/// A truncation can make the leader's log end in a range of offsets that compaction has emptied. A
+/// follower advances only by the records that it receives, so it cannot reach that log end.
 void observe_truncation_into_compacted_gap(Observation& seen) {
     add_divergence(seen, UndetectedDivergence::Cause::kEmptyEnd);
     for (const std::string& partition : seen.run().partitions()) {

@@ -5,8 +5,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Used when the logs of the nodes are not visible. The election then explains violations at the
-/// offsets of the records that were sent before the election and are now missing.
+/// Adds the consequences of an unclean election when the logs of the nodes are not visible. The
+/// function looks for records that were sent before the election and are now missing. The election
+/// explains the violations at the offsets of these records.
 void add_unclean_election_in_view(Observation& seen, const std::string& partition,
                                   const LossOracle::PartitionState& state) {
     const state::Ledger& ledger = seen.ledger();

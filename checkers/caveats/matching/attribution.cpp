@@ -10,8 +10,9 @@ void Attribution::observe(Anomalies wanted) {
 }
 
 const Occurrence* Attribution::cause_of(const Violation& violation) const {
-    // Prefer the cause that blames Kafka least. Among equal causes, prefer the earliest, because
-    // the later causes may be its consequences.
+    // Prefer the cause that blames Kafka least. A Kafka bug ranks last, and a cause that leaves the
+    // guarantee undecided (is_open()) ranks just before it. Among equal causes, prefer the
+    // earliest, because the later causes may be its consequences.
     const auto order = [](const Occurrence& each) {
         return std::tuple(each.caveat->kind == CaveatKind::kKafkaBug && !each.caveat->is_open(),
                           each.caveat->is_open(), each.cause.event);

@@ -22,9 +22,9 @@ public:
 
     void add_to(Router& router) { trackers_.add_to(router); }
 
-    /// Lets each caveat search the run so far for causes of the `wanted` anomalies. Causes found by
-    /// earlier calls are kept, because a later election can remove the evidence of why a cluster
-    /// did not recover.
+    /// Lets each caveat search the run so far for causes of the `wanted` anomalies. The causes from
+    /// earlier calls are kept, because they may no longer be visible. For example, a later election
+    /// can remove the evidence of why a cluster did not recover.
     void observe(Anomalies wanted);
     /// Returns the cause of a violation, or null if no cause is known. If several causes match,
     /// returns the cause that blames Kafka least.

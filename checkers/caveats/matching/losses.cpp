@@ -136,9 +136,10 @@ private:
                !ledger_.logs().written()[location.written].survives;
     }
 
-    /// Returns true if the earlier record may belong to a part of the log that was lost. Later
-    /// records reuse the offsets of lost records. Within one log, neither the append time nor the
-    /// leader epoch decreases as the offset grows.
+    /// Returns true if the loss may explain a reordering. New records reuse the offsets of lost
+    /// records, so a lost record can seem to come after a newer record. We can recognize this case
+    /// because, within one log, neither the append time nor the leader epoch decreases as the
+    /// offset grows.
     bool may_be_of_other_log(const Reordering& found) const {
         const std::uint32_t earlier = found.earlier_at.written, later = found.later_at.written;
         if (earlier < later || is_lost(found.earlier_at)) return true;
@@ -189,7 +190,8 @@ private:
         seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition},
                   {std::min(first_write_, cause_.event), cause_.text}, until_);
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
-            // The consumer passed these offsets while they held no records for it to read.
+            // A consumer can seem to be behind, because it may have passed the lost offsets before
+            // the new leader wrote other records at these offsets.
             const bool has_moved =
                 !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
             if (each.over != kNoEvent || (has_moved && !each.is_of_group())) continue;
@@ -234,9 +236,10 @@ private:
     /// After the loss, the coordinator does not know which members owned the partitions. The effect
     /// lasts until these members give up their partitions.
     void add_assignments(std::uint32_t group) {
-        // A former coordinator writes its last assignment before the member receives it, so the
-        // first assignment that a member receives afterwards may be lost too.
-        // Pairs of a reader and a partition.
+        // A replaced coordinator may write an assignment that is lost, and a member may receive
+        // that assignment only later. So the next assignment of each member may be lost too.
+        // `assigned_since` holds the pairs of a reader and a partition that have had this
+        // assignment.
         std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_since;
         const auto may_be_lost = [&](const state::ReadSpan& each) {
             return each.assigned < last_event_ ||
@@ -344,8 +347,8 @@ void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause)
 }  // namespace
 
 void add_loss(Observation& seen, const Loss& loss, const Cause& cause) {
-    // The effects on groups and transactional ids have no end time, so they cannot be limited to a
-    // topic that no longer exists.
+    // Ignore a loss in an internal topic that was deleted later. The effects on groups and
+    // transactional ids have no end time, so they would also explain violations after the deletion.
     if (loss.ended_at && loss.partition.starts_with("__")) return;
     LossConsequences(seen, loss, cause).add_all();
 }

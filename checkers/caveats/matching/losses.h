@@ -31,8 +31,8 @@ void add_losses(Observation& seen, Loss::Cause cause);
 /// Adds the consequences of a replica that differs from the other replicas without Kafka noticing.
 /// The replica violates invariants, and records are lost if it becomes the leader.
 void add_divergence(Observation& seen, UndetectedDivergence::Cause cause);
-/// Adds the consequences of a tombstone that is missing from a log that needs it. Consumers of that
-/// log skip the tombstone's offset.
+/// Adds the consequences of a tombstone that compaction removed while a replica or a consumer still
+/// needed it. Consumers of the affected log skip the tombstone's offset.
 void add_missing_tombstone(Observation& seen, state::SendRef send,
                            const state::RecordLocation& location, const Cause& cause);
 

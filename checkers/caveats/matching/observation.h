@@ -35,7 +35,8 @@ struct Caveat {
     /// True if an occurrence may have an empty scope, which covers the whole run.
     bool may_be_unscoped = false;
     CaveatRelease release = CaveatRelease::kBoth;
-    /// False if the caveat depends neither on the internal events of nodes nor on their absence.
+    /// True if the caveat needs to see the internal events of nodes. This includes a caveat that
+    /// draws a conclusion from the absence of such an event.
     bool needs_facts_of_nodes = true;
 };
 
@@ -50,9 +51,10 @@ inline constexpr Anomalies kStuckClients = kStuckGroup | Anomalies{Anomaly::kOpe
 
 /// Gives a caveat access to a run, and collects the occurrences that the caveat finds.
 ///
-/// An observation looks only for causes of the `wanted` anomalies. While the run is in progress,
-/// only invariant violations and kNoRecovery are wanted. Code that needs the final state of the
-/// ledger must therefore call wants() first.
+/// An observation looks only for causes of the `wanted` anomalies. Caveats are also called while
+/// the run is in progress, when the ledger is not final. At that time, only invariant violations
+/// and kNoRecovery are wanted. Code that needs the final ledger must therefore first check with
+/// wants() that its anomalies are wanted.
 class Observation {
 public:
     /// The parts of the checkers that caveats read.
@@ -67,9 +69,9 @@ public:
     Observation(const Sources& sources, Anomalies wanted, std::vector<Occurrence>& found)
         : sources_(sources), wanted_(wanted), found_(found) {}
 
-    /// Lets a caveat add its occurrences. The caveat is skipped if it does not apply to this
-    /// cluster. It is also skipped if it explains no wanted anomaly, unless `may_be_unscoped` is
-    /// set.
+    /// Lets a caveat add its occurrences. The caveat is skipped in two cases:
+    /// - It does not apply to this cluster.
+    /// - It explains none of the wanted anomalies, and its `may_be_unscoped` is false.
     void observe(const Caveat& caveat);
 
     bool wants(Anomalies anomalies) const { return !(wanted_ & anomalies).empty(); }
@@ -98,7 +100,8 @@ public:
     /// Returns the names of all groups, including the groups of pipelines and real clients.
     std::set<std::string> groups() const;
 
-    // Each of the following lists is empty unless its anomalies are wanted.
+    // Each of the following functions returns an empty list unless the matching anomalies are
+    // wanted.
     const std::vector<Duplicate>& duplicates();
     /// Returns the reorderings within a partition and the reorderings within a key.
     const std::vector<Reordering>& reorderings();

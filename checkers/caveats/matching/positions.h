@@ -15,9 +15,9 @@ struct Reset {
     const state::ReadSpan* read_span;
     sim::EventId event;
 };
-/// Returns the resets that moved a group back before it repeated records. Either the repeating
-/// consumer reset its own position, or an earlier owner of the partition did and then committed a
-/// lower offset.
+/// Returns the resets that made a group read records again. The consumer that repeated the records
+/// may have reset its own position. Or an earlier owner of the partition may have reset its
+/// position and then committed the lower offset.
 std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& ledger);
 
 /// Returns the response from a former leader that caused the reset, or std::nullopt.
@@ -36,8 +36,9 @@ const state::Logs::Deletion* deletion_before_reset(const Incident& incident, con
 /// null.
 bool resets_to_latest(const Observation& seen, const state::ReadSpan* read_span);
 
-/// Explains why partitions had two owners after the coordinator withdrew them from a member for
-/// `reason`. In the message, `what` follows the name of the first owner.
+/// Explains why partitions had two owners. The coordinator took the partitions from the first owner
+/// for `reason`, without waiting for that member to revoke them. In the message, `what` follows the
+/// name of the first owner.
 void add_withdrawals(Observation& seen, Withdrawals::Reason reason, const std::string& what);
 
 }  // namespace assize::checkers

@@ -17,9 +17,9 @@ using state::Ledger;
 using state::SendRef;
 using state::WrittenBatch;
 
-/// Returns why the log had no state for the producer when it accepted `batch`, or std::nullopt if
-/// the log had state. A batch that was truncated later counts too, because the log rejects earlier
-/// batches until the truncation.
+/// Returns why the log had no state for the producer when it accepted `batch`. Returns std::nullopt
+/// if the log had state. It does not matter whether log truncation removed `batch` later. Until
+/// that truncation, `batch` still made the log reject the producer's earlier batches.
 std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own,
                                     const WrittenBatch& batch) {
     const state::Logs& logs = ledger.logs();

@@ -34,9 +34,10 @@ std::vector<RepeatedBatch> batches_in_new_epoch(Observation& seen);
 /// the producer bumped its epoch.
 void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Cause& why);
 
-/// Returns the attempts of the same producer and partition that were rejected as out of order
-/// before the second append. The search starts when the batch was first sent, because a paused
-/// leader may write the first copy late.
+/// Returns the out-of-order rejections that may have made the producer repeat the batch. These are
+/// the rejections for the same producer and partition, between the first send of the batch and its
+/// second append. The period starts at the first send, and not at the first append, because a
+/// paused leader may append late.
 std::vector<state::OutOfOrder> refusals_of(const state::Ledger& ledger,
                                            const RepeatedBatch& repeated);
 /// Returns the batches that have the same partition and producer id as `like`.

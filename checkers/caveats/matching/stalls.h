@@ -9,7 +9,7 @@
 
 namespace assize::checkers {
 
-// These functions add the consequences of a part of the cluster that is still stuck after healing.
+// A part of the cluster may still be stuck after healing. These functions add the consequences.
 
 /// Explains why a group does not become stable or does not catch up.
 void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause);
@@ -43,8 +43,8 @@ struct Reader {
 };
 std::vector<Reader> readers_at_end(const Observation& seen);
 
-/// Returns the brokers that are down, if the consumer has received no response from any other
-/// broker since the final check started.
+/// Returns the brokers that the consumer may be waiting for, which are the brokers that are down.
+/// Returns an empty list if any broker has responded to the consumer since the final check started.
 std::vector<std::string> brokers_awaited_by(const Observation& seen, const ConsumerSetup& consumer);
 
 }  // namespace assize::checkers

@@ -12,8 +12,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the brokers that could not register in ZooKeeper because their own znode already existed.
-/// The same process created the znode in an earlier session, but never received the response.
+/// Tracks the brokers that their own znode prevented from registering in ZooKeeper. Such a broker
+/// creates its znode, but never receives the response. It then tries again in a new session, and
+/// finds that the znode already exists.
 class BlockedRegistrations {
 public:
     using Events = EventOf<sim::ProcessDied, model::ZkClientStateChanged, model::ZnodeChanged,

@@ -23,8 +23,9 @@ public:
     explicit DamagedMessages(const sim::Trace& trace) : trace_(trace) {}
 
     struct Message {
-        std::string api;       // "Fetch"
-        std::string side;      // "request", "response", or "frame" in either direction
+        std::string api;  // "Fetch"
+        /// "request" or "response". For ZooKeeper, the value is "frame" in both directions.
+        std::string side;
         std::string sender;    // The name of the sending host.
         std::string receiver;  // The name of the receiving process.
         sim::EventId received_at;

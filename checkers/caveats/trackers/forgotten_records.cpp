@@ -30,7 +30,8 @@ void ForgottenRecords::note_uncommitted(const Known& known) {
     }
     const Step* safe = nullptr;
     for (const Step& step : known.steps.present) {
-        // The last record may be overwritten in another replica's log even if it is committed.
+        // A record is safe if every later coordinator must have it. The last record is never safe,
+        // even if it is committed, because another replica's log may have overwritten it.
         const bool is_safe = step.written_at < committed && &step != &known.steps.present.back();
         if (is_safe) safe = &step;
         if (is_safe || step.state != "Ongoing") continue;
@@ -86,7 +87,7 @@ void ForgottenRecords::on(const model::TransactionVerified& fact, sim::EventId e
         return !each.used && each.id == fact.transactional_id &&
                each.producer_epoch == fact.producer_epoch && each.partition == fact.partition;
     };
-    // A partition that was added again is no longer forgotten.
+    // If the partition has been added to the transaction again, drop the forgotten addition.
     std::erase_if(records_, [&](const UncommittedRecord& each) {
         return is_confirmed_now(each) && each.forgotten && latest == Latest::kHasIt;
     });

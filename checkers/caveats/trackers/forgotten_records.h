@@ -46,11 +46,12 @@ public:
 
     /// Requires: TransactionChecker::on_loaded() has seen the event.
     void on_event(const Events& event);
-    /// Adds a record. A decision can be used several times, because its markers are sent in several
-    /// requests. Only the first use is kept.
+    /// Adds a record that a coordinator has loaded or acted on. A coordinator can act on one commit
+    /// or abort decision several times, because it sends the markers in several requests. Only the
+    /// first time is kept.
     void add(UncommittedRecord record);
-    /// Says whether the latest coordinator has the partition in the transaction. If the partition
-    /// is missing, the response is assumed to come from a former coordinator.
+    /// Says whether the transaction includes the partition, according to the latest coordinator. If
+    /// it does not, we assume that a former coordinator sent the verification response.
     enum class Latest : std::uint8_t { kHasIt, kLacksIt };
     void on(const model::TransactionVerified& fact, sim::EventId event, Latest latest);
     /// Called when a coordinator has loaded a log in which a record is missing or overwritten.

@@ -52,8 +52,8 @@ public:
     /// Returns true if the controller has accepted a later registration from another incarnation of
     /// the same broker.
     bool is_replaced(const model::BrokerRegistered& own) const;
-    /// Returns, for each partition, the last leader epoch in which a follower rejected a batch that
-    /// started below the follower's log end offset.
+    /// A follower rejects a fetched batch that starts below its own log end offset. Returns, for
+    /// each partition, the last leader epoch in which this happened.
     const std::map<std::string, std::int32_t>& refusals() const { return refusals_; }
 
 private:

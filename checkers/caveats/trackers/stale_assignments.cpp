@@ -16,8 +16,8 @@ void StaleAssignments::on_event(const Events& event) {
         group.is_classic = changed->protocol == "classic";
         if (group.is_assigning) group.assigning_until = event.at;
         group.is_assigning = changed->to == "Assigning";
-        // The flags stay set if the rebalance has only started, because the next coordinator would
-        // not know about that rebalance.
+        // Clear the flags once the rebalance is past PreparingRebalance. If the coordinator fails
+        // before that, the next coordinator does not know that a rebalance had started.
         if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
             group.has_new_partitions = group.has_skipped_assignment = false;
         }

@@ -45,7 +45,8 @@ public:
         std::int32_t assigned_by = -1;
         std::set<std::string, std::less<>> assigned = {};
         std::size_t most_assigned = 0;
-        /// True if a static member rejoined after such a first round, and so has nothing to revoke.
+        /// True if a static member rejoined between the two rounds of a cooperative rebalance. The
+        /// restarted member has no partitions to revoke, so it does not start the second round.
         bool has_skipped_round = false;
     };
 

@@ -15,9 +15,10 @@
 
 namespace assize::checkers {
 
-/// Tracks the hosts that got a ListOffsets response or OFFSET_OUT_OF_RANGE from a leader that did
-/// not know that it had been replaced. Kafka's leaders have no lease, so such a leader may report
-/// an end offset that is below committed records.
+/// Tracks the hosts that got a ListOffsets response or OFFSET_OUT_OF_RANGE from a stale leader. A
+/// stale leader is a broker that has been replaced as the leader, but does not know it yet. Kafka's
+/// leaders have no lease, so a stale leader may report an end offset that is below committed
+/// records.
 /// Source: docs/caveats.md.
 class StaleEndOffsets {
 public:

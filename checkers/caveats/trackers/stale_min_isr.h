@@ -46,8 +46,8 @@ private:
     const LossOracle& losses_;
     /// The metadata offset of the last change of min.insync.replicas.
     std::int64_t changed_at_ = -1;
-    /// For each node, the first offset of the metadata that the node applied last. The node's logs
-    /// already use all settings from before that offset.
+    /// For each node, the metadata offset at which its most recently applied update starts. The
+    /// node's logs already use all settings from before that offset.
     std::map<std::int32_t, std::int64_t> metadata_begins_;
     std::map<std::size_t, Leader> leaders_;  // By partition number.
     /// The first offset that may be missing from a replica, by partition number and broker.

@@ -13,9 +13,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the hosts that got a Metadata response from a broker that knew a topic but not the
-/// topic's new partitions. A broker responds from its own metadata image, even if the image is out
-/// of date.
+/// Tracks the hosts that got a stale Metadata response, in which the newly added partitions of a
+/// topic were missing. A broker responds from its own metadata image, even if the image is out of
+/// date.
 /// Source: docs/caveats.md.
 class StalePartitionCounts {
 public:

@@ -12,9 +12,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the transactions whose coordinator had to send a marker to a partition that was missing
-/// from its metadata cache. No UpdateMetadata request had named the partition since the broker
-/// started.
+/// Tracks the transaction markers that a coordinator skipped because the partition was missing from
+/// the coordinator's metadata cache. A partition is missing if no UpdateMetadata request has named
+/// it since the broker started.
 class UncachedPartitions {
 public:
     using Events = EventOf<model::PartitionMetadataCached, model::TransactionStateChanged,
@@ -24,15 +24,16 @@ public:
         std::string transactional_id;
         std::string partition;
         sim::EventId decided;
-        /// The event that made the marker due: the decision, or a later load of the decision.
+        /// The event after which the marker had to be sent. This is the decision to commit or
+        /// abort, or the event in which a later coordinator loaded that decision.
         sim::EventId due;
     };
 
     explicit UncachedPartitions(const RunState& run) : run_(run) {}
 
     void on_event(const Events& event);
-    /// Returns the skipped markers. A partition that no broker cached afterwards is left out,
-    /// because that partition really was deleted.
+    /// Returns the skipped markers. A marker is left out if no broker cached its partition
+    /// afterwards. Such a partition really was deleted, so it needs no marker.
     std::vector<Marker> markers() const;
 
 private:

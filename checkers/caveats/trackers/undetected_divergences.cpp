@@ -90,8 +90,9 @@ void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact
     }
 }
 
-/// Compaction removes a marker delete.retention.ms after it removed the records of the transaction.
-/// A replica that catches up later may still have these records, but never gets the marker.
+/// Compaction first removes the records of a transaction, and removes the marker
+/// delete.retention.ms later. A replica may copy the records and then fall behind for longer than
+/// that time. This replica never gets the marker.
 void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact,
                                                 const PartitionShadow& partition,
                                                 sim::EventId now) {
@@ -108,15 +109,16 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         const auto first = markers->second.lower_bound({each.first, 0});
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
         if (std::none_of(first, end, was_compacted)) continue;
-        // The difference starts at offset 0. If the replica treats aborted records as committed,
-        // its cleaner removes earlier records.
+        // The difference starts at offset 0, because it can spread to earlier offsets. The replica
+        // may treat aborted records as committed, and its cleaner then removes older records with
+        // the same keys.
         add(partition, fact.broker, Why::kMissedMarker, 0, now);
     }
 }
 
-/// Adds a difference for each follower that has more records from the leader's epoch than the
-/// leader has. This happens only with ZooKeeper, where a broker can keep its leader epoch after a
-/// restart.
+/// With ZooKeeper, a leader can restart, lose records and still keep its leader epoch. A follower
+/// may then have more records from that epoch than the leader has. Adds a difference for each such
+/// follower.
 void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
                                            const model::BecameLeader& fact, sim::EventId now) {
     const ReplicaShadow* own = partition.find(fact.broker.value());
@@ -129,9 +131,9 @@ void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
     }
 }
 
-/// A leader knows no epochs below its log start offset, so a follower does not truncate below that
-/// offset. No invariant compares deleted records, so first_in() does not need to report this
-/// difference.
+/// A leader knows no leader epochs below its log start offset. A follower therefore keeps any
+/// divergent records below that offset. first_in() does not need to report such a difference,
+/// because no invariant compares deleted records.
 void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
                                             std::int64_t below, sim::EventId now) {
     if (partition.leaders.empty()) return;
@@ -142,9 +144,10 @@ void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, st
                        {.cause = Why::kDeletedEpoch, .from = 0, .end = below, .since = now});
 }
 
-/// If all records of a follower are deleted, the follower has no epoch to send in its fetch. The
-/// follower then continues from its own log end, if the leader's log has reached that offset. This
-/// function is called before the follower becomes the leader, when it may have later records.
+/// If all records of a follower are deleted, the follower has no leader epoch to send in its fetch,
+/// so the leader cannot detect a divergence. The follower continues from its own log end, provided
+/// that the leader's log has reached that offset. This function is called just before the follower
+/// becomes the leader. By then, the follower may have fetched more records.
 void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition,
                                                 std::int32_t broker, sim::EventId now) {
     if (partition.leaders.empty()) return;
@@ -158,9 +161,10 @@ void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition
         {.cause = Why::kDeletedDivergence, .from = 0, .end = own->log_start, .since = now});
 }
 
-/// A leader that copied a compacted log assumes that each epoch starts at the first batch that it
-/// received from that epoch. A follower therefore does not truncate below that batch. This function
-/// is called before the follower becomes the leader.
+/// Compaction can remove the first batches of a leader epoch. A broker that copies the log
+/// afterwards assumes that the epoch starts at the first remaining batch. While this broker leads,
+/// its followers therefore keep any divergent records below that batch. This function is called
+/// just before a follower becomes the leader.
 void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
                                               sim::EventId now) {
     const ReplicaShadow* own = partition.find(broker);

@@ -44,8 +44,8 @@ struct WhiteBoxTrackers final : CauseTrackers {
         if (!std::ranges::all_of(isr, is_dropped)) return std::nullopt;
         return Shortfall{.cause = Loss::Cause::kIsrDropped, .from = 0, .deletes_logs = true};
     }
-    /// KAFKA-14139: with ZooKeeper, a leader may have requested the ISR expansion before a fault
-    /// damaged the replica.
+    /// With ZooKeeper, a damaged replica can join the ISR (KAFKA-14139). The leader requests the
+    /// ISR expansion, a fault then damages the replica, and the request takes effect afterwards.
     std::optional<Loss::Cause> why_tainted_may_join(const PartitionShadow& partition,
                                                     std::int32_t leader_epoch) const override {
         const bool is_by_leader =

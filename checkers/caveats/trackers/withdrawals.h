@@ -29,9 +29,11 @@ public:
         /// A static member left. It stays in the group, but the partitions that it had to revoke
         /// are released.
         kStaticMemberLeft,
-        /// The heartbeat with which the member joined arrived late, and reports no partitions.
+        /// The member's first heartbeat, which it sent to join the group, arrived late. That
+        /// heartbeat says that the member owns no partitions.
         kLateHeartbeat,
-        /// The member has not reported the partition yet, but may still take the partition.
+        /// The member's heartbeats do not list the partition yet, but the member may still act on
+        /// the assignment and start to read the partition.
         kNotTakenYet,
         /// A downgrade of the group stored the target assignment as the member's assignment.
         kDowngrade,

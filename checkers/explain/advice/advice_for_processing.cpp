@@ -91,9 +91,9 @@ void auto_offset_reset(Situation& run) {
     }
 }
 
-/// Proposes a change for each member that commits at the time `commits`, if its group skipped
-/// records. Records that auto.offset.reset skipped do not count, because committing at another time
-/// would not help.
+/// Proposes another time for commits, such as after processing instead of before. The proposal goes
+/// to each member that has the CommitTime `commits` and whose group skipped records. Records that
+/// auto.offset.reset skipped do not count, because the time of commits does not affect them.
 void change_commits(Situation& run, CommitTime commits, const char* present, const char* proposed) {
     for (const ConsumerSetup& consumer : run.setup.consumers) {
         if (!consumer.membership || consumer.membership->commits != commits) continue;

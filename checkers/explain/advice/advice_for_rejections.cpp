@@ -110,8 +110,8 @@ void to_name_of_client(Situation& run) {
     for_refusals(run, [](const ClientError& error) { return error.client; });
 }
 
-/// Proposes the value of the setting that the key conflicts with. This is the last setting that the
-/// error lists.
+/// Handles two settings that conflict: proposes to give the row's key the value of the other
+/// setting. The error lists the other setting last.
 void to_other_setting(Situation& run) {
     for_refusals(run, [](const ClientError& error) { return error.settings.back().value; });
 }

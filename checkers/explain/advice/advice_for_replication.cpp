@@ -33,7 +33,7 @@ void propose_reassignment(Situation& run, std::string_view partition, const Brok
                 fmt::format("[{}]", fmt::join(proposed, ", ")));
 }
 
-/// Returns the losses in the user's topics in which faults hit every replica that could be elected.
+/// Returns the losses in which faults hit every electable replica. Internal topics are left out.
 std::vector<const Loss*> losses_by_faults(const Situation& run) {
     std::vector<const Loss*> found;
     for (const Loss& loss : run.state.losses().losses()) {
@@ -70,7 +70,7 @@ bool is_lost_by_bug(const Situation& run) {
     });
 }
 
-/// Returns the topics with a lost record that one more copy would have saved.
+/// Returns the topics that lost a record because too few replicas had the record.
 std::set<std::string> lost_with_few_copies(const Situation& run) {
     const state::Ledger& ledger = run.state.ledger();
     std::set<std::uint32_t> partitions;

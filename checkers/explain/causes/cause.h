@@ -24,9 +24,10 @@ struct CausalEvent {
     sim::EventId effect = steps.back().event;  // The event at which this cause changes the state.
 };
 
-/// Returns the steps of the last two causes up to the event `impact`. A plain truncation counts
-/// only if it is the impact itself or if no other cause exists. The reason is that all followers
-/// truncate after an election, and these truncations would hide the real cause.
+/// Returns the steps of the last two causes up to the event `impact`. Causes of the kind
+/// kTruncation are normally skipped, because all followers truncate after an election, and their
+/// truncations would hide the real cause. A truncation is used only if it is the impact itself, or
+/// if no other cause exists.
 /// Requires: `causes` is sorted by `effect`.
 std::vector<WitnessStep> causes_among(std::span<const CausalEvent> causes, sim::EventId impact);
 

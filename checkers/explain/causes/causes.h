@@ -14,9 +14,9 @@ namespace assize::checkers {
 /// violation happened. Without the causes, a witness shows only the impact.
 ///
 /// The causes are events before the impact: a late EndTxn request, or events in the affected
-/// partition. If no cause is found, the steps of the run's first violation are used instead,
-/// because one bug often violates several guarantees in turn. If the run's first violation is of a
-/// `control.` guarantee, its steps replace the causes that were found.
+/// partition. One bug often violates several guarantees in turn, so the run's first violation can
+/// also serve as the cause. Its steps are used if no other cause is found. They are always used if
+/// the name of the first violated guarantee starts with `control.`.
 class Causes {
 public:
     /// Requires: the arguments outlive this object.

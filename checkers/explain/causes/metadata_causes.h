@@ -33,7 +33,7 @@ private:
     struct Node {
         std::int64_t log_end = 0;
         std::int64_t synced_end = 0;
-        /// The last high watermark of a leader that was within this node's log.
+        /// The leader's high watermark. It is updated only if this node's log reaches that offset.
         std::int64_t committed_end = 0;
         sim::EventId committed_at{0};  // The event that set `committed_end`.
         /// The steps that show how the node lost records. Empty if the node has appended since

@@ -93,7 +93,7 @@ private:
     const PartitionHistory& shadows_;
     std::map<std::string, Partition, std::less<>> partitions_;
     std::vector<Partition*> by_name_;  // Indexed by NameId. An entry is null until its first use.
-    /// The last such response that each host received.
+    /// The last OFFSET_OUT_OF_RANGE response that each host received.
     std::map<sim::HostId, OutOfRange, std::less<>> out_of_range_;
 };
 

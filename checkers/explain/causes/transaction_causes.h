@@ -10,7 +10,8 @@
 
 namespace assize::checkers {
 
-/// Collects the EndTxn requests that end a transaction of a later producer epoch (KAFKA-17754).
+/// Collects the late EndTxn requests that ended the wrong transaction. Such a request is sent in
+/// one producer epoch, but ends a transaction of a later epoch (KAFKA-17754).
 class TransactionCauses {
 public:
     /// Requires: the ledger outlives this object.

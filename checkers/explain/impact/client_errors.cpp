@@ -360,8 +360,9 @@ void ClientErrors::on_event(const Events& event) {
     }
 }
 
-/// A member learns from a failed commit that its poll() was late, before it starts to rejoin. The
-/// commits that have already failed are therefore marked here.
+/// When a member calls poll() too late, its commits fail first, and it reports the poll timeout
+/// only when it starts to rejoin. This function therefore goes back and marks the earlier failed
+/// commits as caused by the late poll().
 void ClientErrors::on_rebalance(const std::string& client,
                                 const model::ConsumerRebalanceBegan& fact) {
     if (fact.reason != model::kPollTimeoutReason) return;
@@ -369,8 +370,8 @@ void ClientErrors::on_rebalance(const std::string& client,
     for (const std::size_t each : failed_commits_[client]) told_[each].has_polled_too_late = true;
 }
 
-/// If the producer had not chosen a partition yet, a circumstance counts only if it applies to all
-/// partitions of the topic.
+/// Returns the circumstance that explains why a send timed out. If the producer had not chosen a
+/// partition yet, the circumstance must apply to all partitions of the topic.
 Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
                                                    const state::Send& send,
                                                    const std::set<std::int32_t>& unreachable,

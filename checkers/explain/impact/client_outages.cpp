@@ -159,9 +159,8 @@ private:
         return "";
     }
 
-    /// Returns an explanation if a producer spent most of the wait on one request to an
-    /// unresponsive leader, and the request timed out after `since`. Otherwise returns an empty
-    /// string.
+    /// Explains a wait that a producer spent mostly on one request to an unresponsive leader. The
+    /// request must have timed out after `since`. Returns an empty string for any other wait.
     std::string request_timeout_of(const ClientOutage& wait, sim::Instant since) const {
         const ProducerSetup* producer = run.setup().producer(wait.client);
         if (!producer) return "";
@@ -185,8 +184,8 @@ private:
         for (const OutageTime& time : outage_times_) {
             const sim::Duration its = overlap(time.outage.longest, wait.span);
             if (its <= shared || !holds_up(time, client, wait)) continue;
-            // If no fault came before the wait, an unlisted outage counts only if it is a
-            // rebalance.
+            // An outage that is too short to be listed in the report can still explain the wait.
+            // But if no fault came before the wait, such an outage must be a rebalance.
             const bool is_rebalance = time.outage.kind == OutageKind::kRebalance ||
                                       time.outage.kind == OutageKind::kDeadMember;
             if (!follows_fault && !time.is_listed() &&
@@ -266,8 +265,8 @@ std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& clie
     return evidence.times.of(transaction.ended);
 }
 
-/// Returns, for each partition, the periods in which every acknowledged record of a producer was
-/// lost later.
+/// Returns, for each partition, the periods in which a producer wrote in vain. All records that
+/// were acknowledged to the producer in such a period were lost later.
 std::map<std::uint32_t, std::vector<TimeSpan>> times_of_lost_records(
     const OutageEvidence& evidence) {
     const state::Ledger& ledger = evidence.run.ledger();

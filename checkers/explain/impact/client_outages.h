@@ -8,9 +8,9 @@
 
 namespace assize::checkers {
 
-// Both kinds of outage are measured from the ledger alone, regardless of the state of the cluster.
-// `times` is used only to name the cause. Apart from sorting, the running time is linear in the
-// number of records.
+// Write outages and read outages are measured from the ledger alone, regardless of the state of the
+// cluster. The parameter `times` is used only to name the cause. Apart from sorting, the running
+// time is linear in the number of records.
 
 /// The waits that count as outages.
 enum class Waits : bool {

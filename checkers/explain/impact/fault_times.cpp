@@ -59,8 +59,8 @@ std::string FaultTimes::during(TimeSpan span) const {
     const Fault* most = nullptr;
     for (const auto& [number, fault] : faults_) {
         if (fault.span.from >= span.to) continue;
-        // If faults overlap the span equally, prefer the latest fault, because the earlier faults
-        // had no effect until it started.
+        // If several faults overlap the span equally, prefer the fault that started last. The
+        // earlier faults alone had not caused the wait.
         const auto rank = [&](const Fault& each) {
             return std::pair(overlap(each.span, span), each.span.from);
         };

@@ -71,8 +71,8 @@ void ImpactCollector::on_event(const Events& event) {
     latencies_.on_event(event);
     flow_.on_event(event);
     times_.on_event(event);
-    // These events are the most frequent, and the collectors below do not need them. Returning
-    // early saves their name comparisons.
+    // Return early for the most frequent events. The collectors below do not need them, and would
+    // waste time comparing event names.
     if (event.as<model::SendInvoked>() || event.as<model::SendEnded>() ||
         event.as<model::RecordDelivered>() || event.as<model::RecordProcessed>())
         return;

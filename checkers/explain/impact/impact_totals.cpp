@@ -81,8 +81,8 @@ private:
         impacts_.push_back(std::move(impact));
     }
 
-    /// Returns the name of the first violated guarantee in `properties` whose verdict is not about
-    /// a group or pipeline.
+    /// Returns the name of the first violated guarantee in `properties`. Skips a guarantee if its
+    /// verdict is about a group or pipeline.
     std::string explained_by(std::initializer_list<Property> properties) const {
         for (const Property property : properties) {
             const PropertyVerdict* found = verdict_.find(property);
@@ -110,7 +110,8 @@ private:
              .property = std::string(to_string(Property::kAtomicity))});
         const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
         if (!isolation || !isolation->has_violation()) return;
-        // With read_uncommitted a consumer may read a record before it is committed.
+        // With read_uncommitted, it is normal to read a record before it is committed. In that
+        // case, count only the records whose transaction was aborted.
         const bool is_promised = isolation->promise == Promise::kPromised || isolation->caveat;
         add({.impact = Impact::kTorn,
              .records = is_promised ? isolation->cases : exposure_of(*isolation, "aborted"),
@@ -157,7 +158,8 @@ private:
         add_order(by_producer ? Property::kOrderProducer : Property::kOrderKey, run_impact_.sent,
                   "records sent");
         add_order(Property::kOrderPartition, delivered, "records delivered");
-        // If a record was lost, readers that disagree about its offset are only a consequence.
+        // When a record is lost, readers can see different records at its offset. That is only a
+        // consequence of the loss, so do not report it as a reordering.
         if (run_impact_.lost == 0)
             add_order(Property::kOffsetStable, delivered, "records delivered");
     }
@@ -189,8 +191,9 @@ private:
                       Property::kExactlyOnce, {});
     }
 
-    /// Adds an impact for a group or pipeline. The impact names the guarantee if the guarantee's
-    /// verdict describes this group or pipeline. Otherwise the impact names the first cause.
+    /// Adds an impact for the group or pipeline `name`. If the verdict on `property` is about this
+    /// group or pipeline, the impact refers to that verdict. The impact's sentence is taken from
+    /// the first matching entry of `causes`.
     void add_incidents(Impact impact, std::int64_t records, std::int64_t of,
                        const std::string& what, std::string_view name, Property property,
                        const std::vector<GroupCause>& causes) {
@@ -206,7 +209,8 @@ private:
         add(std::move(found));
     }
 
-    /// Also counts the items that did not recover in a run where Kafka does not guarantee recovery.
+    /// Adds an impact for the items, such as sends or partitions, that are stuck. They count even
+    /// if Kafka does not guarantee recovery in this run.
     void find_stuck(const Progress& progress) {
         const PropertyVerdict* found = verdict_.find(progress.property);
         if (!found) return;
@@ -357,7 +361,8 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
         setup.consumers, [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
     for (const ClientError& error : run_impact.client_errors) {
         if (error.call == "send") {
-            // An error has one entry for each cause, and the earliest entry comes first.
+            // The same error can have several entries, one for each cause. refused_sends() counts
+            // the sends of all these entries, so use only the first entry, which is the earliest.
             if (!error.is_refusal &&
                 !counted.emplace(error.client, error.error, error.topic).second)
                 continue;

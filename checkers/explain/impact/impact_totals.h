@@ -19,10 +19,9 @@ namespace assize::checkers {
 /// pipelines of the verdict.
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict);
 
-/// Returns the impacts that follow from a RunImpact and from the violated guarantees, even if the
-/// configuration does not give these guarantees. The impacts are lost, torn, skipped, repeated and
-/// reordered records, and everything that is stuck. Each impact either names the guarantee whose
-/// verdict describes it, or has its own description.
+/// Returns the impacts of a run: lost, torn, skipped, repeated and reordered records, and
+/// everything that is stuck. An impact is included even if Kafka allows it with this configuration.
+/// Each impact either refers to the verdict on a guarantee, or has its own description.
 std::vector<ImpactTotal> impacts_of(const RunImpact& run_impact, const Verdict& verdict);
 
 /// Sorts impacts by their kind, then by the number of records.
@@ -36,10 +35,10 @@ std::vector<DeletedUnread> find_deleted_unread(const state::Ledger& ledger);
 /// Returns the records that retention deleted before a consumer group read them, by group.
 std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& parts);
 
-/// Returns the sends that failed on a healthy cluster, grouped by error. Such a send failed either
-/// because of the configuration or before the first fault. A transactional send counts only if it
-/// failed because of the configuration, since it also fails when its transaction is aborted. The
-/// list ends with the consumers that cannot read because of a setting.
+/// Returns the sends that failed on a healthy cluster, grouped by error. A send counts if it failed
+/// because of the configuration. A non-transactional send also counts if it failed before the first
+/// fault. Transactional sends are excluded from this second rule, because an ordinary abort makes
+/// them fail too. The list ends with the consumers that cannot read because of a setting.
 /// Requires: `run_impact` already has the sends and the client errors.
 std::vector<ImpactTotal> find_refusals(const state::Ledger& ledger, const FaultTimes& faults,
                                        const RunConfig& setup, const RunImpact& run_impact);

@@ -86,7 +86,8 @@ LatencySummary DurationCounts::summarize(FaultPeriod period) const {
     return summary;
 }
 
-/// The sends that were counted as "after the faults" turn out to be between two faults.
+/// Some sends may have been counted as "after the faults". Another fault event shows that the
+/// faults were not over, so these sends move to "during the faults".
 void PeriodLatencies::on_fault() {
     of(FaultPeriod::kDuring).add(std::exchange(of(FaultPeriod::kAfter), {}));
 }

@@ -123,9 +123,10 @@ private:
 
     // --- Controllers.
 
-    /// Returns true if the controller was lost during `span`, and the quorum was available for most
-    /// of one session timeout before the span ended. The quorum matters because ZooKeeper renews
-    /// all sessions when it elects a leader.
+    /// Returns true if the cluster spent `span` waiting for the session of a lost controller to
+    /// expire. This requires that the quorum was available for most of the last session timeout in
+    /// `span`. Otherwise the wait may have been for the quorum, because ZooKeeper renews all
+    /// sessions when it elects a leader.
     bool waited_for_controller_session(TimeSpan span) const {
         const TimeSpan last{span.to - setup_.cluster.session_timeout * 3 / 4, span.to};
         const std::vector<std::string> voters = run.voters();
@@ -324,7 +325,8 @@ private:
         const std::string& partition = ledger_.partition_name(last.partition);
         const std::string& owner = ledger_.read_spans().reader_name(last.reader);
         TimeSpan span{std::min(times.of(last.over), until), until};
-        // A paused owner releases its partitions only after the pause, or not at all.
+        // A paused owner releases its partitions only after the pause, or not at all. So count the
+        // outage from the start of the owner's absence.
         const sim::Duration moment = sim::Duration::milliseconds(100);
         const auto* absence = times.absence_of(owner, {span.from - moment, span.from + moment});
         if (absence) span.from = std::min(span.from, absence->span.from);
@@ -381,8 +383,8 @@ private:
                      ? ". A static member (group.instance.id) does not leave its group, so the "
                        "group waited for its"
                      : ", and the group waited for that member's"));
-            // A static member would get its partitions back immediately, but only in a classic
-            // group.
+            // Suggest group.instance.id if the member came back early. As a static member, it would
+            // have got its partitions back immediately. This works only in a classic group.
             const bool is_back = absence && !times.was_mostly_absent(owner, span);
             if (is_back && known.is_classic && !known.is_static)
                 cause.setting = "group.instance.id";

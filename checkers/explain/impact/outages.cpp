@@ -14,8 +14,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// The first subject of a controller's decision can be its record in the metadata log, so this
-/// function uses the last subject.
+/// Returns the partition that the event is about. A PartitionChanged event can have two subjects:
+/// its record in the metadata log, and then the changed partition. So the last subject is used.
 std::optional<sim::NameId> led_partition_of(const sim::Event& event) {
     const bool is_decision = event.as<model::PartitionChanged>() && !event.about.subjects.empty();
     return is_decision ? event.about.subjects.back().name : partition_of(event);

@@ -19,8 +19,8 @@
 
 namespace assize::checkers {
 
-/// A partition may have no leader for this long without an outage, because a clean leader change
-/// can take this long.
+/// A period without a leader counts as an outage only if it is longer than this duration. Even a
+/// clean leader change can take this long.
 inline constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
 
 /// Measures how long the cluster had no active controller. For each partition, measures how long it
@@ -29,10 +29,13 @@ inline constexpr sim::Duration kHandover = sim::Duration::milliseconds(100);
 ///
 /// A partition has a leader while a running process considers itself the leader. After the leader
 /// crashes, the partition therefore has no leader, although the controller may take seconds to
-/// notice. The same rule applies to controllers, which also need a majority of the voters or a
-/// leader of the ZooKeeper ensemble. Time before the first leader or controller does not count, and
-/// neither does time after a topic is deleted. If the events of the nodes are not visible, the
-/// controller's view is used instead of the leader's view.
+/// notice. If the events of the nodes are not visible, the controller's view is used instead.
+///
+/// Similarly, the cluster has an active controller while a running process considers itself active.
+/// The controller also needs a majority of the voters, or a leader of the ZooKeeper ensemble.
+///
+/// Time before the first leader or controller does not count, and neither does time after a topic
+/// is deleted.
 class Outages {
 public:
     using Events =
@@ -151,7 +154,7 @@ private:
     std::map<sim::Instant, std::string> activations_;
     Stopwatch without_controller_;
     std::map<std::string, Group> groups_;
-    /// The unclean elections. Each pair has the topic id with the partition index, and the epoch.
+    /// The unclean elections, as pairs of "<topic id>-<partition index>" and the leader epoch.
     std::set<std::pair<std::string, std::int32_t>> unclean_;
     std::int64_t calm_elections_ = 0;
     bool is_unstable_ = false;

@@ -56,9 +56,10 @@ public:
     /// Returns true if one absence covers half of the span or more.
     bool was_mostly_absent(std::string_view process, TimeSpan span) const;
 
-    /// Returns the client's series of rejected logins or requests that overlaps `span` most.
-    /// Returns null if no series covers at least half of the span. The text of the result gives the
-    /// first reason. Rejections for other topics do not count.
+    /// A client that retries can be rejected many times in a row, for logins or for requests.
+    /// Returns the series of rejections that overlaps `span` most, or null if no series covers at
+    /// least half of the span. The text of the result gives the reason for the first rejection.
+    /// Rejections for topics other than `topic` do not count.
     const Absence* rejection_of(std::string_view client, std::string_view topic,
                                 TimeSpan span) const;
     /// Returns the last time within `span` at which a request from `client` to `node` timed out.
@@ -81,8 +82,8 @@ private:
     std::string why_rejected(const std::string& client, const Events& event) const;
 
     const RunState& run_;
-    /// For each event id, the time of the latest event up to that id whose type is in `Events`. The
-    /// time is never() before the first such event.
+    /// The times, indexed by event id. An event whose type is not in `Events` gets the time of the
+    /// previous entry. The first entries can therefore be never().
     state::PackedVector<sim::Instant> times_ = state::PackedVector<sim::Instant>(8);
     std::map<std::string, Process, std::less<>> processes_;
 };

@@ -76,8 +76,9 @@ const CommitRequest* other_writer(const std::vector<CommitRequest>& requests, st
     return nullptr;
 }
 
-/// The result can be unknown, because a write does not identify its request and consumers commit
-/// the same offset repeatedly.
+/// Returns whether the commit request at `index` took effect. The result can be unknown, because
+/// consumers commit the same offset repeatedly, and the coordinator's write does not say which
+/// request caused it.
 Applied was_committed(const state::Commits::OfPartition& commits, std::size_t index) {
     const CommitRequest& request = commits.requests[index];
     const std::vector<CommittedOffset>& written = commits.written;

@@ -67,7 +67,8 @@ public:
     NodeCounters& operator=(const NodeCounters&) = delete;
 
     void on_event(const sim::Event& event) override;
-    /// Accepts any series of events as one unit. Only sends form series, and sends are not counted.
+    /// The trace can pass a series of similar events (a "run") to on_event() in a single call. Only
+    /// sends form runs, and this class ignores sends, so it accepts every run.
     bool takes_run(const sim::Event&) override { return true; }
     NodeCounts of(sim::ProcessId process) const;
 

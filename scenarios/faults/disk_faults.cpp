@@ -77,7 +77,8 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
         for (const std::string& path : disk.paths_below(directory + "/" + partition)) {
             const auto status = disk.stat(path);
             if (!path.ends_with(".log") || !status || status->size == 0) continue;
-            last = LastByte{path, status->size - 1};  // The sorted file names are in offset order.
+            // The paths are sorted by base offset, so the last segment overwrites the earlier ones.
+            last = LastByte{path, status->size - 1};
         }
     }
     return last;

@@ -5,7 +5,8 @@
 namespace assize::scenarios {
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools) {
-    // Each action converts only to the variant of its own family, which selects the overload.
+    // Each family of faults is a variant, such as fault::DiskFault. An action converts only to the
+    // variant of its own family, so the compiler picks that family's overload.
     return std::visit([&](const auto& one) { return effect_in_family(one, tools); }, action);
 }
 

@@ -45,14 +45,17 @@ struct Effect {
     /// The operator's request that ends the fault. If this is empty, the fault ends as soon as
     /// `ask` has received its response.
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
-    /// The targets on each side. Empty if the fault has no sides.
+    /// For a fault that separates hosts, such as a network partition, the hosts on each side. Empty
+    /// for other faults.
     std::vector<Names> sides = {};
-    /// Registers a callback that ends the fault. The callback runs outside of all fibers when the
-    /// fault can have no further effect. Empty if the fault never reaches that state.
+    /// The caller passes this function a callback that ends the fault. When the fault can have no
+    /// further effect, the callback is called outside of all fibers. This field is empty if the
+    /// fault never runs out in this way.
     std::function<void(std::function<void()>)> when_used_up = {};
 };
 
-/// Returns an `act` or a `revert` that calls `apply` with each of the names.
+/// Returns a function that calls `apply` with each of the names. The result is suitable for
+/// Effect::act or Effect::revert.
 template <class Apply>
 std::function<void()> for_each_of(const Names& names, Apply apply) {
     return [names, apply] { std::ranges::for_each(names, apply); };

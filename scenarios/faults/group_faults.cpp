@@ -23,8 +23,9 @@ struct OffsetReader {
     std::set<model::TopicPartition> seen = {};
 };
 
-/// Emits the events that the coordinator would emit, for runs in which the checkers cannot see the
-/// coordinator. The coordinator's epoch is unknown.
+/// Emits an event for each committed offset that the operator has read. Normally the coordinator
+/// emits these events, but in some runs the checkers cannot see the coordinator. The operator does
+/// not know the coordinator's epoch.
 void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetReader& reader,
                    const model::client::Offsets& offsets) {
     for (const auto& each : offsets) reader.seen.insert(each.first);

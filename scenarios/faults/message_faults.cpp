@@ -57,8 +57,8 @@ public:
     /// Returns true if the header of the request and at least one of its items match the filters.
     bool selects_request(std::span<const std::byte> frame) const;
 
-    /// Counts a matching message. Returns true if the fault affects this message, according to
-    /// `nth`, `count` and `chance`.
+    /// Call this once for each message that matches the filters. It counts the message, and applies
+    /// the fault's `nth`, `count` and `chance`. Returns true if the fault affects the message.
     bool takes();
     /// Returns true if takes() will never be true again.
     bool is_over() const;
@@ -137,17 +137,17 @@ std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) cons
     return topic ? topic->name : to_string(*item.topic_id);
 }
 
-/// A model::rpc::Interceptor that makes brokers respond to the chosen requests with an error, and
-/// emits AnswerInvented. It runs in the fiber of the connection, after the login, so the responses
-/// stay in order.
+/// A model::rpc::Interceptor that makes brokers respond to the chosen requests with an error. It
+/// also emits the event AnswerInvented. The interceptor runs after the login, in the fiber of the
+/// connection, so the responses stay in order.
 ///
 /// If the fault applies to requests, the broker executes only the items that do not get the error.
 /// If the fault applies to responses, the broker executes all items. A Produce request with acks=0
 /// has no response, so the broker closes the connection instead.
 ///
-/// An incremental Fetch request does not name its partitions. While the fault lasts, the brokers
-/// therefore act as if they had evicted the client's fetch session and had no room for a new
-/// session (KIP-227).
+/// An incremental Fetch request does not name its partitions, so the fault could not select them.
+/// While the fault lasts, the brokers therefore force the client to send full Fetch requests. They
+/// act as if they had evicted its fetch session and had no room for a new session (KIP-227).
 class InventedAnswers {
 public:
     /// Requests from the hosts in `spared` are never affected.
@@ -246,7 +246,8 @@ HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::Reque
     } else if (!choice_->takes()) {
         return next(fiber, context, body);
     } else if (parts.has_rest || context.header.api_key == wire::ApiKey::kMetadata) {
-        // A Metadata response also lists the brokers.
+        // A Metadata request is executed even if no topic is left in it, because the response must
+        // still list the brokers.
         wire::Reader rest(wire::Bytes(std::move(parts.rest)));
         real = next(fiber, context, rest);
     }
@@ -363,8 +364,8 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     return effect;
 }
 
-/// Returns a fault that responds with errors instead of the brokers. Requests from other nodes are
-/// affected only if the fault names those nodes.
+/// Returns a fault that replaces the brokers' responses by errors. Requests that one node sends to
+/// another are affected only if the fault explicitly names the requesting node.
 Effect of_answers(Effect effect, const std::shared_ptr<MessageChoice>& choice, const World& world) {
     const fault::Message& message = choice->message();
     const bool names_clients =
@@ -403,8 +404,8 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
         world, message, senders, receivers,
         world.simulation().random("faults.message").split(effect.what, now));
     effect.hits = [choice] { return choice->hits(); };
-    // A fault with a `count` ends after its last message. A fault that holds messages is an
-    // exception, because ending it would release them.
+    // A fault with a `count` ends after its last message. A fault that holds messages back does not
+    // end then, because its end would release the held messages.
     if (message.count && message.fate != Fate::kHold) {
         const sim::Duration rest =
             message.fate == Fate::kDelay ? message.by : sim::Duration::zero();

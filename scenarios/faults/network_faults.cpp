@@ -32,8 +32,8 @@ struct Sides {
     }
 };
 
-/// Resolves the targets of both sides. A side without targets contains all other hosts. A host that
-/// appears on both sides is kept only in `from`.
+/// Resolves the targets of both sides. If one side has no targets, it gets all hosts that are not
+/// on the other side. A host that appears on both sides is kept only in `from`.
 sim::Result<Sides, std::string> sides_of(const World& world, const std::vector<Target>& from,
                                          const std::vector<Target>& to) {
     Names all = world.nodes();

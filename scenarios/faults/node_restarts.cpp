@@ -32,7 +32,8 @@ bool has_given_up_a_disk(const World& world, const std::string& name) {
     if (!view || !image || view->broker_state() != model::BrokerState::kRunning) return false;
     const auto& config = world.model_cluster().config_of(name);
     if (world.model_cluster().has_zookeeper()) {
-        // Check the registration, because the replicas of an unregistered broker are also offline.
+        // The replicas of an unregistered broker also count as offline, although its disks may be
+        // fine. So check first that the broker is registered.
         return view->image().broker(config.node_id) &&
                has_offline_replica(view->image(), config.node_id);
     }

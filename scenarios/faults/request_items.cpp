@@ -66,9 +66,11 @@ void visit_request_of(const wire::RequestHeader& header, Visit visit) {
 
 // --- Kafka's names for the members of messages.
 
-/// Calls `visit` with each list of entries in a struct. Some structs have one list for old versions
-/// and another for new versions. For a list of strings, the second argument of `visit` says which
-/// member of RequestItem the strings correspond to.
+/// Calls `visit` with each list of entries (such as topics or partitions) in a message struct. Some
+/// structs have one list for old API versions and another for new versions.
+///
+/// The second argument of `visit` matters only for a list of strings. It points to the member of
+/// RequestItem that such a string belongs in, for example RequestItem::topic.
 template <class Node, class Visit>
 void for_each_entry_list(Node& node, Visit visit) {
     const auto entries = [&](auto& list) { visit(list, &RequestItem::group); };
@@ -98,7 +100,8 @@ void for_each_entry_list(Node& node, Visit visit) {
         visit(node.coordinator_keys, &RequestItem::coordinator_key);
 }
 
-/// Calls `visit` with each member that identifies an entry, and with the matching member of `item`.
+/// Calls `visit` for each identifying member of `node`, such as `group_id`. The arguments are that
+/// member and the corresponding member of `item`.
 template <class Node, class Item, class Visit>
 void for_each_entry_key(Node& node, Item& item, Visit visit) {
     if constexpr (requires { node.group_id; }) visit(node.group_id, item.group);
@@ -138,8 +141,9 @@ wire::ErrorCode set_error_in(Node& node, wire::ErrorCode error) {
 
 // --- Trees of entries.
 
-/// Removes the items for which `takes` returns true, and any entries that become empty. Returns
-/// true if nothing is left of `node`. `item` holds the names of the entries that contain `node`.
+/// Removes from `node` the items for which `takes` returns true, and then the entries that have
+/// become empty. `item` holds the names of the entries around `node`, such as the topic of a
+/// partition. Returns true if nothing is left of `node`.
 template <class Node, class Takes>
 bool take_items(Node& node, RequestItem item, const Takes& takes) {
     for_each_entry_key(node, item, [](const auto& member, auto& key) { key = member; });
@@ -160,8 +164,9 @@ bool take_items(Node& node, RequestItem item, const Takes& takes) {
     return has_entries ? !has_rest : takes(std::move(item));
 }
 
-/// Returns the entry for an item, and adds the entry if it is missing. Returns null if the item has
-/// no name that identifies this type of entry.
+/// Finds the entry for `item` in `list`, or adds the entry if it is missing, and returns it.
+/// Returns null if `item` does not belong in this type of list. For example, an item without a
+/// group does not belong in a list of groups.
 template <class Entry>
 Entry* entry_for(std::vector<Entry>& list, const RequestItem& item) {
     Entry added{};
@@ -181,8 +186,9 @@ Entry* entry_for(std::vector<Entry>& list, const RequestItem& item) {
     return found == list.end() ? &list.emplace_back(std::move(added)) : &*found;
 }
 
-/// Sets the error of an item, and returns the item's previous error. The lists of all versions are
-/// filled, because encode() later picks the right list.
+/// Sets the error of an item, and returns the item's previous error. A response may have separate
+/// lists for old and new API versions. The item is put into all of these lists, and encode() later
+/// writes only the list for the requested version.
 template <class Node>
 wire::ErrorCode put_error(Node& node, const RequestItem& item, fault::ApiError error) {
     auto earlier = wire::ErrorCode::kNone;

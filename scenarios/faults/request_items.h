@@ -18,9 +18,9 @@
 
 namespace assize::scenarios {
 
-/// An innermost entry of a request, together with the names of the entries that contain it. For
-/// example, an item can be a partition, with its topic and its group. A request without entries
-/// counts as one item.
+/// An item is the smallest part of a request that can get its own error, for example one partition.
+/// This struct holds the item's name and the names of the entries around it, such as the
+/// partition's topic and group. A request without a list of entries counts as one item.
 struct RequestItem {
     std::optional<std::string> group = std::nullopt;
     std::optional<std::string> transactional_id = std::nullopt;
@@ -52,8 +52,8 @@ struct ResponseWithErrors {
 };
 
 /// Sets an error on the given items in a response frame, and adds any items that are missing. An
-/// empty frame counts as a response without items. An error with a wider scope than one item is
-/// also set on the enclosing entries.
+/// empty frame counts as a response without items. An error that concerns a whole group,
+/// transactional id or request is also set at that outer level of the response.
 /// Requires: split_request() has taken the items from the request of `context`.
 /// Departs: Old versions of the API get the error unchanged. Kafka would map it to an older error.
 ResponseWithErrors with_errors(const model::rpc::RequestContext& context,

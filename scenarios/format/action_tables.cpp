@@ -1,5 +1,5 @@
-// This file builds the table of each action from the keys that the action declares in
-// scenarios/plan/faults/.
+// This file defines the TOML table of each fault action. The keys of a table come from the action's
+// declaration in scenarios/plan/faults/.
 
 #include <algorithm>
 #include <cstdint>
@@ -243,8 +243,8 @@ Field<FaultTable> action() {
         .read =
             [](ParseContext& context, const Value& value, FaultTable& fault) {
                 auto read = ActionCodec<A>::read(context, value);
-                // Use a default action after an error, so that the action is not also reported as
-                // missing.
+                // If the action is invalid, store a default action. Otherwise the user would get a
+                // second error, which says that the fault has no action.
                 if (!read) read.emplace();
                 if (fault.action) {
                     context.refuse(

@@ -20,8 +20,8 @@ constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-o
 
 struct IdentityCodec : TextCodec {
     using type = IdentityPlan;
-    /// The words for IdentityPlan::Part, in the order of the enum. In a file, a name follows the
-    /// words that end with a colon.
+    /// The words for IdentityPlan::Part, in the order of the enum. If a word ends with a colon, a
+    /// file must put a name after it, as in "json:order.id".
     static constexpr std::array<std::string_view, 4> kParts{"key", "value", "header:", "json:"};
 
     static std::optional<type> read(ParseContext& context, const Value& value) {
@@ -80,7 +80,8 @@ bool names_app(FaultPlan fault) {
 }
 
 void refuse_with_app(ParseContext& context, SourceLocation location, std::string message) {
-    // If the scenario has no application, a name such as "app-1" refers to a pipeline's worker.
+    // Report the error only if the scenario has an application. Without an application, a name such
+    // as "app-1" refers to the worker of a pipeline.
     context.validate_later(location, [message = std::move(message)](const Scenario& scenario) {
         return scenario.app ? message : "";
     });

@@ -282,7 +282,8 @@ void validate_table(ParseContext& context, const Value& value, LinkProfile& link
 void validate_table(ParseContext& context, const Value& value, DiskProfile& disk) {
     const auto sum = [](sim::Chance a, sim::Chance b) { return a.per_million() + b.per_million(); };
     if (sum(disk.nothing_unsynced_survives, disk.everything_unsynced_survives) > 1'000'000) {
-        // If one outcome has a chance of 100%, the user does not have to set the other chance to 0.
+        // The two chances add up to more than 100%. If one of them is exactly 100%, set the other
+        // to 0, so that the user does not have to.
         if (disk.nothing_unsynced_survives == sim::Chance::always()) {
             disk.everything_unsynced_survives = sim::Chance::never();
         } else if (disk.everything_unsynced_survives == sim::Chance::always()) {
@@ -455,13 +456,15 @@ void validate_table(ParseContext& context, const Value& value, ClusterScenario& 
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario) {
     Plan plan{
         .scenario = {}, .cluster = cluster_of(scenario.cluster), .security = scenario.security};
-    // The ACLs may contain errors, and they do not affect Kafka's settings.
+    // Remove the ACLs from this copy. They may be invalid, and they are not needed to check Kafka's
+    // settings.
     plan.security.acls.clear();
     const model::ClusterConfig cluster = secured_cluster(plan);
     const auto location_of_key = [&](const std::string& node, const std::string& key) {
         std::vector<std::string> names{key};
-        // If a SASL or TLS key is not set, its default can only be wrong because of a listener's
-        // protocol. In that case, report the error at the listener settings.
+        // The error may concern a SASL or TLS key that the file does not set. The key's default is
+        // then wrong for the protocol of some listener. In that case, report the error at the
+        // listener settings.
         if (key.find("sasl.") != key.npos || key.find("ssl.") != key.npos) {
             names = {key, "listener.security.protocol.map", "listeners"};
         }
@@ -479,7 +482,7 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
         context.refuse(location_of(file, "variant"), std::move(wrong));
     }
     if (context.has_failed() && !scenario.security.empty()) return;
-    // Errors in Kafka's settings have already been reported.
+    // Stop if Kafka's settings had errors, because those errors have already been reported.
     if (context.has_discounted_errors()) return;
     for (const model::NodeConfig& node : cluster.nodes) {
         const auto own = node.settings.find("listeners");

@@ -27,8 +27,8 @@ struct Field {
     Presence presence = Presence::kOptional;
     In in = In::kBoth;
     void (*read)(ParseContext& context, const Value& value, S& into);
-    /// Returns the value to write. Returns std::nullopt if the member is empty, or if `base` is not
-    /// null and has the same value.
+    /// Returns the value to write, or std::nullopt if the key should be omitted. The key is omitted
+    /// if the member is empty, or if the member has the same value in `base`. `base` may be null.
     std::optional<Value> (*write)(const S& from, const S* base);
     Table (*schema)(Language language);
 };
@@ -48,9 +48,9 @@ const Fields<S>& fields() {
     return kFields;
 }
 
-/// Validates a struct as a whole after its fields have been read. This default does nothing, so a
-/// struct that needs validation must overload it. Declare the overload in tables.h if another
-/// source file reads the struct.
+/// Validates a struct as a whole after its fields have been read. This default does nothing. A
+/// struct that needs validation must have its own overload of this function. Declare the overload
+/// in tables.h if another source file reads the struct.
 template <class S>
 void validate_table(ParseContext&, const Value&, S&) {}
 
@@ -199,8 +199,9 @@ Table schema_of_fields(Language language) {
     return schema;
 }
 
-/// Returns a field for a member that is itself a struct. Reading changes only the members whose
-/// keys are present. Writing omits the members that are equal to the base.
+/// Returns a field for a member that is itself a struct. When the field is read, the inner members
+/// whose keys are missing keep their values. When the field is written, the inner members that
+/// equal those of the base are omitted (see write_fields()).
 template <auto member>
 constexpr auto field_onto(std::string_view name, std::string_view documentation) {
     using S = decltype(field_detail::struct_of(member));
@@ -242,8 +243,8 @@ struct ExplicitCodec : StructCodec<S> {
     static Value write(const S& from) { return Value::of(write_fields(from)); }
 };
 
-/// Like StructCodec, but also has a short form, which is just the value of the first field. The
-/// short form can be used if all other fields have their default values.
+/// Like StructCodec, but a file may also give just the value of the first field instead of a table.
+/// An example is `crash = "broker-1"`. All other fields then have their default values.
 template <class S>
 struct ShortCodec {
     using type = S;

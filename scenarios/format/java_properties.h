@@ -49,8 +49,9 @@ std::optional<int> line_of_other_format(std::string_view text);
 /// Returns the lines whose key is repeated in a later line.
 std::vector<int> overridden_lines(std::string_view text);
 
-/// Returns true if an unknown key may really be a secret, and so must not be shown. This happens
-/// when a secret stands alone on a line, for example after a missing backslash.
+/// Returns true if an unknown key may really be a secret, and so must not be shown. Java reads a
+/// secret as a key if the secret stands alone on a line. That happens, for example, when the
+/// previous line is missing its trailing backslash.
 bool may_be_secret(std::string_view key, std::string_view value);
 
 }  // namespace assize::scenarios

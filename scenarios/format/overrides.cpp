@@ -124,11 +124,12 @@ bool is_password(std::string_view path) {
     using model::config::Scope;
     const bool is_of_kafka =
         path.find("config.") != path.npos || path.starts_with(".ssl") || path.starts_with(".sasl");
-    // Kafka 4.4 does not define these keys. They belong to scenarios, plugins or earlier releases.
+    // The next two checks cover password keys that Kafka 4.4 does not define. Such keys belong to
+    // scenario files, plugins or earlier Kafka releases.
     if (path.ends_with(".password") || path.ends_with(".delegation.token.master.key")) return true;
     if (is_of_kafka && path.ends_with(".secret")) return true;
-    // An unknown key that contains one of these words may be a misspelt password key, or a part of
-    // a JAAS line.
+    // An unknown key also counts as a password if it contains one of the words below. It may be a
+    // misspelt password key, or a part of a JAAS line.
     const auto has = [&](const char* word) { return path.find(word) != path.npos; };
     const bool may_be_secret =
         is_of_kafka ? std::ranges::any_of(std::array{"ssl", "sasl", "jaas", "passw", "secret",

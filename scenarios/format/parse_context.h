@@ -14,8 +14,8 @@
 
 namespace assize::scenarios::format {
 
-/// The maximum length of a string in a file. Kafka's strings must be shorter than 32 KiB, and some
-/// of them consist of a name from the file plus other text.
+/// The maximum length of a string in a file. Kafka's protocol limits strings to 32 KiB. This limit
+/// is lower, because some protocol strings consist of a name from the file plus other text.
 inline constexpr std::size_t kStringBytesMost = 16 << 10;
 
 /// The state of reading one file. It collects the errors, and the checks that must wait until the
@@ -62,14 +62,16 @@ public:
 
     /// Runs all deferred checks. Does nothing if mark_names_uncertain() has been called.
     void validate(const Scenario& scenario);
-    /// Call this after an error in a table that defines names, such as [cluster]. References to
-    /// unknown names are then not reported, because the first error may have caused them.
+    /// Call this after an error in a table that defines names, such as [cluster]. After this call,
+    /// references to unknown names are not reported, because they may only be a result of that
+    /// error.
     void mark_names_uncertain() { names_are_certain_ = false; }
     bool names_are_certain() const { return names_are_certain_; }
 
     bool has_failed() const { return !errors_.empty(); }
-    /// Excludes all errors after the first `error_count` from grave_error_count(). This is used for
-    /// errors in Kafka's settings, because these settings define no names.
+    /// Marks recent errors as not grave, so that grave_error_count() ignores them. The argument is
+    /// the value that error_count() had before those errors. Use this for errors in Kafka's
+    /// settings. Settings define no names, so their errors must not cause mark_names_uncertain().
     void discount_errors_since(std::size_t error_count) {
         discounted_ += errors_.size() - error_count;
     }
@@ -87,8 +89,8 @@ public:
     };
     std::vector<NodeKey> node_keys = {};
     std::string node = {};  // The node whose settings are currently being read.
-    /// True while a fault is being read. Scenario::real_clients is visible only to the checks of
-    /// faults.
+    /// True while a fault is being read. Only the checks that are registered during this time see
+    /// Scenario::real_clients. So only a fault may name, for example, a topic of a real client.
     bool is_in_fault = false;
     /// The Kafka settings of the scenario's cluster, once they have been read. Empty for a plan.
     model::config::Settings cluster_config = {};

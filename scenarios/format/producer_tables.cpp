@@ -27,7 +27,7 @@ using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;
 // would exceed 1%.
 using SendRate = NumberCodec<std::int64_t, 1, 10'000'000>;
 using SendInterval = DurationCodec<100>;
-/// The limit covers both the warm-up and the faults phase.
+/// A producer can send during both the warm-up and the faults phase, so the limit is doubled.
 using SendTime = DurationCodec<0, 2 * kLongestTime>;
 using SendCount = NumberCodec<std::int64_t, 1, 1'000'000'000'000'000>;
 using KeyCount = NumberCodec<std::int32_t, 0, 1'000'000'000>;

@@ -74,9 +74,10 @@ std::vector<std::string> options_of(std::span<const std::string> settings,
     return options;
 }
 
-/// Corrects the error messages about malformed JAAS lines. A malformed line is replaced entirely by
-/// a stand-in, so the original message describes the stand-in. The new message describes the real
-/// line, but does not quote it.
+/// Corrects the error messages about malformed JAAS lines. A malformed line may contain a password,
+/// so the whole line is replaced by a stand-in such as "[hidden-1]" before validation. The error
+/// message therefore describes the stand-in. This function substitutes a message that describes the
+/// real line without quoting it.
 void correct_jaas_errors(const std::string& path, const Value& value, const Secrets& secrets,
                          std::vector<FileError>& errors) {
     if (const Table* table = value.table()) {
@@ -152,7 +153,8 @@ std::vector<std::string> full_keys_for(const std::string& setting, std::string_v
         return read_file(Language::kScenario, text, path, {&each, 1}, {}, nullptr).has_value();
     };
     std::vector<std::string> keys;
-    // The setting is valid by itself, so it must conflict with another option.
+    // If the setting is valid by itself, its key is already complete, and there is nothing to
+    // suggest. The error must then come from a conflict with another option.
     if (is_accepted(setting)) return keys;
     for (std::string table :
          {"cluster.", "topic.0.", "producer.0.", "consumer.0.", "pipeline.0.", "phases."}) {
@@ -189,8 +191,9 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     Secrets unused;
     if (!secrets) secrets = &unused;
     secrets->reserve(text);
-    // Hide the passwords of the files before those of the options. The stand-ins then get the same
-    // numbers, and so the plan is the same, when a command has stand-ins in its options.
+    // Stand-ins are numbered in the order in which passwords are hidden. So hide the passwords in
+    // the files first, and then those in the options. A user can then repeat the command with
+    // stand-ins in its options, and gets the same numbers and the same plan.
     apply_broker_file(broker_file, all);
     hide_passwords(all, *secrets);
     apply_settings(context, settings, lines, all);

@@ -28,8 +28,9 @@ sim::Result<Scenario, std::vector<FileError>> read_scenario(
     std::string_view text, std::string_view path, std::span<const std::string> settings = {},
     const BrokerFile& broker_file = {}, Secrets* secrets = nullptr);
 
-/// Checks the values in HuntScenario::vary. Returns an error for each value that is invalid by
-/// itself and also in combination with each value of another key.
+/// Checks the values in HuntScenario::vary. Each value is first tried alone. If the scenario is
+/// then invalid, the value is tried together with each value of the other varied keys. Returns an
+/// error for each value that fails all of these attempts.
 /// Requires: `hunt` was read from the same text, path, settings and broker file.
 std::vector<FileError> check_varied_values(const HuntScenario& hunt, std::string_view text,
                                            std::string_view path,

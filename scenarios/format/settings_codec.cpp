@@ -173,8 +173,9 @@ void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
             const auto& [key, value] = setting;
             const auto release = release_of(scenario.cluster.zookeepers);
             const auto why = model::config::why_unavailable(release, scope, key, value);
-            // If the key is unavailable whatever its value, the setting does not turn on a feature.
-            // Such a key only causes a note, not an error.
+            // It is an error to turn on a feature that this release does not have. It is not an
+            // error to set a key that is unavailable with any value, even an empty one. Such a key
+            // only causes a note.
             if (!why || model::config::why_unavailable(release, scope, key, "")) return "";
             return fmt::format("{}={} is not possible: {}", key, value, *why);
         };

@@ -26,8 +26,9 @@ std::optional<FlatSettings> read_flat(ParseContext& context, const Value& value)
 Value write_settings(const model::config::Settings& settings);
 Table settings_schema(model::config::Scope scope);
 
-/// Returns true if `key` is an unknown broker setting that is ignored instead of rejected. This
-/// applies to keys of earlier releases, and to keys from a plan or the user's server.properties.
+/// Returns true if `key` is an unknown broker setting that should be ignored instead of rejected.
+/// Two kinds of keys are ignored: keys of earlier Kafka releases, and unknown keys in a plan or in
+/// the user's server.properties.
 template <class C>
 bool is_ignored_key(const ParseContext& context, const std::string& key, const FlatSettings& flat) {
     constexpr model::config::Scope kOf = model::config::kScope<C>;

@@ -55,8 +55,8 @@ std::optional<model::config::ConfigError> error_of(const model::config::Settings
     return config.error();
 }
 
-// Returns the location of a setting whose removal makes the other settings valid. Returns
-// `otherwise` if there is no such setting.
+// Finds the setting that causes a configuration error, by removing one setting at a time until the
+// rest is valid. Returns the location of that setting, or `otherwise` if no single removal helps.
 SourceLocation location_of_config_error(const FlatSettings& flat,
                                         const model::config::Settings& settings,
                                         SourceLocation otherwise) {

@@ -140,11 +140,14 @@ void validate_table(ParseContext& context, const Value& value, SecurityPlan& sec
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery);
 void validate_table(ParseContext& context, const Value& value, AppPlan& app);
 
-/// Adds an application with one copy if the scenario has no [app] table, but its faults target the
-/// application. If the scenario has an application, this function also sets `real_clients`, so that
-/// faults may name the topics, groups and transactional ids that real clients create.
+/// A fault may target the application although the scenario has no [app] table. In that case, this
+/// function adds an application with one copy.
+///
+/// For every scenario with an application, it also sets `real_clients`. Faults may then name the
+/// topics, groups and transactional ids that real clients create.
 void add_implied_app(Scenario& scenario);
-/// These functions reject faults that target the application, but cannot affect it.
+/// These functions reject a fault that targets the application if that kind of fault cannot affect
+/// an application.
 void validate_for_app(ParseContext& context, SourceLocation location, FaultAction action);
 void validate_for_app(ParseContext& context, SourceLocation location, const RandomFaults& faults);
 

@@ -33,8 +33,8 @@ Target random_follower(const TargetText& target, const Scenario& scenario, sim::
         target.partition ? *target.partition : random_partition(scenario.topics, random);
     const std::int32_t followers = find_topic(scenario, partition.topic)->replication_factor - 1;
     const auto nth = random.between(0, std::max(0, followers - 1));
-    // A plan must not name a follower that does not exist. However, it may name the set of all
-    // followers even if that set is empty.
+    // The partition may have no followers. A plan must not name a single follower that does not
+    // exist, so use "followers(...)" in that case. That target may be an empty set.
     if (followers == 0) return fmt::format("followers({})", to_string(partition));
     return fmt::format("follower({}, {})", to_string(partition), nth);
 }

@@ -27,8 +27,9 @@ std::optional<SendRule> rule_of_sends(const ProducerScenario& producer, const Sc
                                       std::uint64_t seed) {
     constexpr sim::Duration kLongestSession = sim::Duration::seconds(1'000 * 86'400);
     const PhaseScenario& phases = scenario.phases;
-    // An application needs a finite input. A producer with a record limit therefore sends all of
-    // its records, even if the phases end before that.
+    // The application under test needs a finite input. If the scenario has an application, a
+    // producer with a record limit therefore sends all of its records, even after the phases have
+    // ended.
     const bool outlasts_phases = scenario.app ? producer.records.has_value()
                                               : scenario.real_clients == RealClientsRole::kBeside;
     if (!producer.sends.empty() || (!producer.rate && !producer.every)) return producer.rule;
@@ -68,7 +69,8 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
             producers.push_back(std::move(producer));
         }
     }
-    // Only a plan file contains explicit rules. Keep them, so that the plan is read back unchanged.
+    // Short rules are normally expanded into lists of sends. A producer that already has a `rule`
+    // comes from a plan file. In that case expand nothing, so that the plan is read back unchanged.
     const auto has_rule = [](const ProducerScenario& each) { return each.rule.has_value(); };
     if (std::ranges::none_of(scenario.producers, has_rule)) list_sends_if_few(producers);
     return producers;

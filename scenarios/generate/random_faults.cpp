@@ -24,8 +24,9 @@ using sim::Duration;
 
 /// An event that marks a RandomMoment.
 struct MomentEvent {
-    /// The type of process that emits the event. It is used to match the event with the target of a
-    /// fault. kReplica means that a broker emits the event about a partition, such as "orders-0".
+    /// The type of process that emits the event. It tells whether the target of a fault can emit
+    /// the event. kReplica means that a broker emits the event about a partition, such as
+    /// "orders-0".
     enum class By : std::uint8_t { kBroker, kReplica, kController, kZooKeeper, kClient };
 
     std::string_view event;
@@ -141,9 +142,10 @@ Duration draw_delay(sim::Random& random) {
     }
 }
 
-/// Draws a start condition for a fault. The fault starts shortly after an event that belongs to one
-/// of `moments` and occurs after `since`. The event is often restricted to `target`, which is a
-/// process or a role such as "leader(orders-0)".
+/// Draws a start condition for a fault. It picks one of the protocol steps in `moments`, and one
+/// event of that step. The fault starts shortly after this event, but events before `since` are
+/// ignored. Often the event must also concern `target`, which is a process or a role such as
+/// "leader(orders-0)".
 /// Requires: `moments` is not empty, and contains only names from random_moments() that apply to
 /// the cluster.
 AtEvent draw_moment(std::span<const std::string> moments, Duration since, const Target& target,

@@ -27,8 +27,9 @@ bool is_rack_or_list(const Target& target) {
     return !text || text->kind == TargetText::Kind::kRack;
 }
 
-// Returns the second side of a network fault. The result may overlap with the first side, because a
-// host that is on both sides belongs only to the first side.
+// Returns the second side of a network fault, whose first side is the target. The result may
+// include hosts of the first side. That is harmless, because the fault keeps such hosts only on the
+// first side.
 std::vector<Target> nodes_and_other_racks(const RandomScene& scene) {
     std::vector<Target> others{"nodes"};
     for (const std::string& rack : names_of_racks(scene.scenario)) {
@@ -175,7 +176,8 @@ FaultAction message(RandomScene& scene) {
 FaultAction any_message(RandomScene& scene) {
     const std::vector<std::string> apis = apis_of(scene.scenario);
     fault::Message drawn = message_among(apis, scene);
-    // Affect the first message of a rare API, because the fault would end before a second one.
+    // If the API is rarely sent, select its first message. The fault would usually end before a
+    // second message is sent.
     if (drawn.nth && std::ranges::count(apis, drawn.api) < kOftenSent) drawn.nth = 1;
     return drawn;
 }

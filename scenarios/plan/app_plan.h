@@ -31,18 +31,19 @@ enum class DeliveryGuarantee : std::uint8_t { kExactlyOnce, kAtLeastOnce, kAtMos
 /// Invariant: Exactly one of `to` and `group` is set. If `group` is set, `from` is set too. If `to`
 /// is set, AppPlan::identity has entries for the input and output topics.
 struct DeliveryPlan {
-    /// The input topic. If this is empty, the inputs are the ids that the application has reported
-    /// as accepted.
+    /// The input topic. If this is empty, the inputs do not come from a topic. They are the ids
+    /// that the application reports as accepted.
     std::optional<std::string> from = std::nullopt;
     std::optional<std::string> to = std::nullopt;  // The output topic.
-    /// If this is set, the outputs are the records that this group has reported as processed.
+    /// If this is set, the outputs are not records in a topic. Instead, an input counts as
+    /// delivered when this consumer group reports it as processed.
     std::optional<std::string> group = std::nullopt;
     DeliveryGuarantee guarantee = DeliveryGuarantee::kExactlyOnce;
     bool operator==(const DeliveryPlan&) const = default;
 };
 
-/// When a session ends. A session always ends when all copies of the application have exited. With
-/// kCaughtUp, it also ends when they have caught up with their input.
+/// When an `assize serve` session ends. A session always ends when all copies of the application
+/// have exited. With kCaughtUp, it also ends when the copies have caught up with their input.
 enum class AppUntil : std::uint8_t { kCaughtUp, kExit };
 
 /// The table [app]. It describes the application that `assize serve` runs as its COMMAND.

@@ -12,8 +12,8 @@ namespace assize::scenarios {
 std::optional<std::string> check_caveat_id(std::string_view id);
 
 /// Returns the command-line options that select this policy, such as " --allow a,b --deny c". The
-/// result may be empty. It starts with " --strict" if `strict` is true. `allows_all` is ignored,
-/// because it has no option.
+/// result may be empty. It starts with " --strict" if `strict` is true. `policy.allows_all` is
+/// ignored, because no command-line option sets it.
 std::string policy_options(const checkers::CaveatPolicy& policy, bool strict);
 
 }  // namespace assize::scenarios

@@ -4,8 +4,9 @@
 
 namespace assize::scenarios::format {
 
-/// A consumer setting whose default in Assize's files differs from Kafka's default. In a Plan
-/// object, a missing key means Kafka's default, so a plan file always lists the key explicitly.
+/// A consumer setting that has two different defaults. If a scenario file or a plan file omits the
+/// key, the value is `in_file`. If a Plan object omits the key, the value is Kafka's default,
+/// `in_kafka`. Assize therefore always writes the key when it saves a plan.
 struct ConsumerDefault {
     const char* key;
     const char* in_file;

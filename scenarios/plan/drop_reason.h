@@ -13,7 +13,8 @@ enum class DropReason : std::uint8_t {
     kHalfFrame,
     kNotReading,
     kTooManyConnections,
-    /// The connections' buffers are full in total, and this connection uses the most space.
+    /// The buffers of all connections together have reached their limit, and this connection uses
+    /// the most space.
     kTooManyBytes,
     kTooManyRecords,  // A single request contains too many records.
     kTooManyClients,

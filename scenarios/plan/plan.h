@@ -33,7 +33,8 @@ struct SendPlan {
     std::string topic;
     std::optional<std::int32_t> partition = std::nullopt;  // If empty, the partitioner chooses.
     std::optional<std::string> key = std::nullopt;
-    /// The size of the value. With kTombstone, "<producer>/<number>" is stored in a header instead.
+    /// The size of the value, or kTombstone for a null value. A tombstone stores
+    /// "<producer>/<number>" in a header.
     std::int32_t value_bytes = 100;
     bool operator==(const SendPlan&) const = default;
 };
@@ -72,15 +73,15 @@ struct ClientHost {
     /// The bandwidth of the host's network interface, in bytes per second in each direction. If
     /// this is empty, only the links limit the bandwidth.
     std::optional<std::int64_t> bandwidth = std::nullopt;
-    /// If this is empty, a consumer is in the rack that its `client.rack` names, and any other
-    /// client is in no rack.
+    /// The rack of the host. If this is empty, a consumer is in the rack that its `client.rack`
+    /// setting names. Other clients then have no rack.
     std::optional<std::string> rack = std::nullopt;
     bool operator==(const ClientHost&) const = default;
 };
 
 /// The network between hosts in different racks. Values that are not set come from Plan::link.
-/// Departs: Each pair of hosts gets the full bandwidth, whereas hosts share a real line between two
-/// sites.
+/// Departs: Each pair of hosts gets the full bandwidth. In a real network, all hosts share the line
+/// between two sites.
 struct RackLink {
     /// The link applies between any two of these racks. An empty list means all racks.
     std::vector<std::string> racks = {};
@@ -102,7 +103,7 @@ struct RecordTimestamp {
 struct TransactionsPlan {
     std::string transactional_id;
     std::int32_t records = 10;  // The maximum number of records in one transaction.
-    /// The share of transactions that the application aborts although it could commit them.
+    /// The share of transactions that the application aborts on purpose, without any error.
     sim::Chance abort_ratio = sim::Chance::never();
     bool operator==(const TransactionsPlan&) const = default;
 };
@@ -235,12 +236,12 @@ struct EventPattern {
     /// Values that the event's fields must have, written as in the trace file.
     std::map<std::string, std::string> fields = {};
     std::uint64_t nth = 1;  // Selects the nth match, counted from 1.
-    // The next three fields are names of Kafka APIs. A fault without a delay starts before the
-    // matching message is forwarded.
+    // The next three fields match messages of the application, and hold names of Kafka APIs. If the
+    // fault has no delay, it starts before the matching message is forwarded.
     std::string request = {};
     std::string response = {};
-    /// If this is set, a message matches only if the same copy of the application has sent this
-    /// request since its previous match.
+    /// If this is set, a message matches only if its copy of the application has first sent a
+    /// request of this API. After each match, the copy must send such a request again.
     std::string after = {};
 
     bool is_of_app() const { return event.empty(); }
@@ -273,7 +274,8 @@ struct FaultPlan {
     /// True if [[random_faults]] generated this fault. It is not an error if such a fault has no
     /// effect.
     bool drawn = false;
-    /// True if the fault is allowed to have no effect, because other faults can prevent it.
+    /// True if it is not an error when the fault has no effect. Set this if other faults can
+    /// prevent the fault.
     bool optional = false;
     std::string note = {};  // A comment for the report.
     int line = 0;           // The line of the fault in its file, or 0 if the fault has no line.
@@ -289,8 +291,8 @@ struct SchedulePlan {
     bool operator==(const SchedulePlan&) const = default;
 };
 
-/// The nodes that are healed before the final check. These are either all nodes, or a core of only
-/// as many nodes as the guarantees need.
+/// The nodes that are healed before the final check. These are either all nodes, or only a "core".
+/// A core has just enough nodes for the guarantees to hold.
 struct HealingPlan {
     enum class What : std::uint8_t { kEverything, kCore };
     What what = What::kEverything;
@@ -306,9 +308,9 @@ struct PhasePlan {
     bool operator==(const PhasePlan&) const = default;
 };
 
-/// Returns every topic that exists at any time during a run. These are the topics in `made`, which
-/// are created before the clients start, and the topics that the operator creates. Each topic is
-/// listed once, with its largest number of partitions.
+/// Returns every topic that exists at any time during a run. The result includes the initial topics
+/// in `made`, and the topics that operator actions in `faults` create. Each topic is listed once,
+/// with its largest number of partitions.
 std::vector<TopicPlan> topics_ever(const std::vector<TopicPlan>& made,
                                    const std::vector<FaultPlan>& faults);
 
@@ -370,7 +372,8 @@ inline bool ends_when_caught_up(const Plan& plan) {
 /// Returns true if any application writes in transactions.
 bool has_transactions(const Plan& plan);
 
-/// Returns the topics that a consumer reads, or its group subscribes to, at some time of the run.
+/// Returns the topics that a consumer reads at any time during the run. For a group member, these
+/// are the topics that it subscribes to.
 std::vector<std::string> subscribed_topics(const Plan& plan, const ConsumerPlan& consumer);
 
 }  // namespace assize::scenarios

@@ -8,7 +8,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The prefix has no dash, because the stand-ins in older plans have no number.
+/// The prefix ends before the dash, so that it also matches "[hidden]". Older plans use that
+/// stand-in, without a number.
 constexpr std::string_view kStandInPrefix = "[hidden";
 
 /// Returns the stand-in at the start of `text`, or an empty string if there is no stand-in.

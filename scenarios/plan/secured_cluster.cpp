@@ -126,9 +126,9 @@ auto jaas_in(const Settings& file, const std::string& listener, Mechanism mechan
                                   "sasl.jaas.config", "none required;"));
 }
 
-/// Returns the user as which nodes log in at a listener. This is normally the user in the
-/// listener's JAAS line. It is kNodeUser if the line has no user, or if the line names a user whose
-/// password the scenario controls.
+/// Returns the user that nodes use to log in at a listener. This is normally the user in the
+/// listener's JAAS line. kNodeUser is used instead in two cases: the line has no user name and
+/// password, or its user is one of all_users(). The scenario controls the passwords of those users.
 UserPlan node_user(const SecurityPlan& security, const Settings& file, const std::string& listener,
                    Mechanism mechanism) {
     auto given = jaas_in(file, listener, mechanism);
@@ -158,8 +158,9 @@ std::string principal_at(const Settings& file, const std::string& listener, std:
 
 enum class Admitted { kNodes, kClients };
 
-/// Allows nodes or clients to log in at a listener, in addition to the users in the listener's JAAS
-/// lines. An invalid JAAS line is left unchanged, so that its error is reported later.
+/// Adds the credentials of the nodes or of the clients to a listener, so that they can log in. The
+/// users that the listener's JAAS lines already list are kept. An invalid JAAS line is left
+/// unchanged, so that its error is reported later.
 void admit(const SecurityPlan& security, const std::string& listener, Admitted admitted,
            model::ClusterConfig& cluster) {
     Settings& file = cluster.settings;
@@ -170,8 +171,9 @@ void admit(const SecurityPlan& security, const std::string& listener, Admitted a
         const UserPlan node = node_user(security, file, listener, mechanism);
         Jaas jaas = jaas_of(mechanism, node);
         jaas.options.merge(given->options);
-        // If a PLAIN line has both its own login and its own list of users, the node is not added
-        // to the list. The line alone then determines whether the login succeeds.
+        // A JAAS line for PLAIN can give both the node's own login and a list of accepted users
+        // ("user_..."). In that case, do not add the node to the list. If the user has left the
+        // node out, its login must fail.
         const bool is_decided = mechanism == Mechanism::kPlain && node.name != kNodeUser &&
                                 std::ranges::any_of(jaas.options, [](const auto& option) {
                                     return option.first.starts_with("user_");

@@ -12,9 +12,9 @@
 
 namespace assize::scenarios {
 
-/// Returns `security` with all three kinds of listeners filled in. If `security` sets no protocol,
-/// the listeners come from the cluster's Kafka settings, for example from a user's
-/// server.properties.
+/// Returns `security` with the protocols filled in for all three kinds of connections: from
+/// clients, between brokers, and to controllers. If `security` sets no protocol, the protocols come
+/// from the cluster's Kafka settings, for example from a user's server.properties.
 SecurityPlan completed(SecurityPlan security, const model::ClusterConfig& cluster);
 
 /// Returns true if any listener uses TLS or SASL.

@@ -20,7 +20,8 @@ inline constexpr std::string_view kDefaultUser = "client";
 /// nodes log in as kNodeUser.
 inline constexpr std::string_view kOperatorUser = "operator";
 inline constexpr std::string_view kNodeUser = "node";
-/// The user or client id of a default quota, which applies to everyone without a specific quota.
+/// A special user name or client id that denotes a default quota. A default quota applies to
+/// everyone who has no specific quota.
 inline constexpr std::string_view kDefaultEntity = "<default>";
 
 using model::config::SecurityProtocol;

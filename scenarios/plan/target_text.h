@@ -32,8 +32,8 @@ struct TargetText {
         kMember,       // The nth member of a group, counted from 0.
         kRack,         // All nodes and clients in a rack.
         kClientId,     // All clients with a given client.id.
-        /// The leader of the nth partition that exists when the fault starts. The count wraps
-        /// around.
+        /// The leader of the nth partition, among all partitions that exist when the fault starts.
+        /// `nth` is taken modulo the number of partitions.
         kNthLeader,
         // The remaining kinds are allowed only in scenarios. The seed determines the actual target.
         kRandomBroker,
@@ -50,7 +50,8 @@ struct TargetText {
         kRandomMember,    // A random member of a group.
     };
     Kind kind;
-    /// The name of the node, client, rack or group, or the client id or transactional id.
+    /// The name in the target. Depending on `kind`, it is a node, a client, a rack, a group, a
+    /// client id or a transactional id.
     std::string name = {};
     std::optional<model::TopicPartition> partition = std::nullopt;
     std::int32_t nth = 0;

@@ -131,8 +131,8 @@ model::ClusterConfig cluster_of(const ClusterScenario& cluster) {
     config.places_in_order = cluster.places_in_order;
     config.settings = with_defaults(Scope::kBroker, cluster.defaults, cluster.config);
     config.zookeepers = cluster.zookeepers;
-    // With ZooKeeper, the feature levels can be ignored. A file may then set only the levels that
-    // Kafka 3.9 has anyway.
+    // With ZooKeeper, `cluster.features` is not copied. Nothing is lost, because a file for such a
+    // cluster may set only the feature levels that Kafka 3.9 already has.
     if (cluster.has_zookeeper()) {
         config.ensemble = ensemble_of(cluster);
     } else {

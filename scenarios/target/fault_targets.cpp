@@ -92,8 +92,8 @@ NamesResult member_of(const World& world, std::string_view group, std::size_t nu
     return Names{name};
 }
 
-/// Returns the clients that have this client.id. The id also selects real clients, even if no real
-/// client has connected yet.
+/// Returns the simulated clients that have this client.id. If the run has real clients, the result
+/// also names the real clients with this id, even if none has connected yet.
 Names clients_with_id(const World& world, const std::string& id) {
     Names names;
     const auto add = [&](const std::string& name, const model::config::Settings& settings,
@@ -148,7 +148,8 @@ NamesResult selected_by(const World& world, const format::TargetText& target, co
         case kMember: return member_of(world, target.name, static_cast<std::size_t>(target.nth));
         default: break;
     }
-    // Real clients replace the plan's clients.
+    // If real clients replace the plan's clients, a target that names a client of the plan selects
+    // the real clients instead.
     if (!world.runs_own_clients()) return world.clients();
     return nobody(fmt::format("there is no '{}'", text));
 }

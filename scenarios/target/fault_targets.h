@@ -18,9 +18,10 @@ using Names = std::vector<std::string>;
 /// Fails: The target selects no process.
 sim::Result<Names, std::string> resolve(const World& world, const Target& target);
 
-/// Like resolve(), but for a fault that applies only to the processes that `fits` accepts. If the
-/// target is a rack, the other processes in the rack are skipped.
-/// Fails: No suitable process is selected. The message is then a name followed by `unfit`.
+/// Like resolve(), but keeps only the processes that `fits` accepts. For example, a rack may
+/// contain clients, which a fault for brokers must skip.
+/// Fails: `fits` accepts no selected process. The message is then the name of the first process
+/// followed by `unfit`, as in "producer-1 is not a broker".
 sim::Result<Names, std::string> resolve_such(const World& world, const Target& target,
                                              std::string_view unfit,
                                              const std::function<bool(const std::string&)>& fits);

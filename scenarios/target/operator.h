@@ -22,9 +22,11 @@ public:
 
     /// Starts a job as soon as the simulation continues. Jobs run concurrently.
     void begin(Job job);
-    /// A job holds this mutex while it reassigns a partition. To replace a reassignment, the job
-    /// cancels it and then starts the new one. In Kafka 4.4.0, a reassignment may never finish if
-    /// another reassignment starts between these two steps (see Admin::reassign_anew()).
+    /// A job holds this mutex while it reassigns a partition. The job takes two steps: it cancels
+    /// any current reassignment, and then starts the new one. Without the mutex, a second job could
+    /// start its own reassignment between these steps. The first job would then replace a running
+    /// reassignment, and in Kafka 4.4.0 such a replacement may never finish (see
+    /// Admin::reassign_anew()).
     sim::Mutex& moves() { return moves_; }
     /// A job holds this mutex while it changes a password, so that we know which change came last.
     sim::Mutex& passwords() { return passwords_; }

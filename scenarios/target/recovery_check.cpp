@@ -30,13 +30,16 @@ std::vector<model::TopicPartition> all_partitions(const World& world) {
     return all;
 }
 
-/// Returns true if a broker knows of a newer controller than the active one, and the newer
-/// controller is down. With ZooKeeper, a controller that has lost its session stays active until it
-/// can reconnect. Its metadata then names leaders that have been replaced.
+/// Returns true if the active controller has already been replaced, and its successor is down.
+///
+/// This can happen with ZooKeeper. Broker 1 is the controller and loses its session, but it stays
+/// active until it can reconnect. Meanwhile broker 2 becomes the controller, elects new partition
+/// leaders, and crashes. Broker 1 is now the only active controller, but its metadata names the old
+/// leaders.
 /// Requires: There is an active controller.
 bool has_dead_successor(const World& world) {
-    // No check is needed for real brokers. They count as running only if they report the active
-    // controller.
+    // No check is needed for real brokers. A real broker that knows of a different controller than
+    // the active one does not count as running anyway.
     if (!world.cluster().model_cluster()) return false;
     const model::Cluster& cluster = world.model_cluster();
     const auto* active = cluster.view(cluster.name_of(*cluster.active_controller()));

@@ -36,9 +36,9 @@ public:
     model::HealingEnded result() const;
 
 private:
-    /// Describes the reassignments that cannot finish because they add or keep nodes outside
-    /// `living`. Returns an empty string if there are no such reassignments. A stuck reassignment
-    /// does not prevent the cluster from counting as recovered.
+    /// Describes the reassignments that cannot finish because one of their brokers is not in
+    /// `living`. Returns an empty string if there are no such reassignments. The cluster can count
+    /// as recovered even if a reassignment is stuck.
     std::string stuck_moves() const;
     bool must_be_alive(model::BrokerId broker) const;
     bool has_zookeeper() const { return !world_.zookeepers().empty(); }

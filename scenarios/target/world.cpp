@@ -158,8 +158,8 @@ sim::HostId World::host_of_real_connection(std::string_view client_id, sim::Host
 
 bool World::is_absent_client(std::string_view name, sim::Instant until) const {
     if (!is_external_client(name) || name == kExternalClients) return false;
-    // This query must not assign a host part to a new client id, because that would change the
-    // trace.
+    // host_of_real_client() assigns a host part to a client id that it has not seen before, which
+    // would change the trace. So return early for such an id.
     const std::string id = format::parse_target(name)->name;
     if (!host_parts_.contains(id) && host_parts_.size() + 1 < sim::kHostPartsMax) return true;
     const auto first = first_requests_.find(host_of_real_client(id));

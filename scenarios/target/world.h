@@ -79,15 +79,18 @@ public:
     sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
     const ExternalClients* external_clients() const { return external_clients_; }
-    /// Returns the id that network rules use for the real clients with this client.id. The host of
-    /// the real clients is divided into parts, one for each client.id. If there are too many client
-    /// ids, the additional ones share a part.
+    /// Returns the host id that network rules use for the real clients with this client.id.
+    ///
+    /// All real clients share one simulated host. That host is divided into "host parts", one for
+    /// each client.id, so that a rule can select a single client.id. If the parts run out, the
+    /// remaining client ids share one part.
     /// Requires: The run has real clients.
     sim::HostId host_of_real_client(std::string_view client_id) const;
-    /// Returns the part of the host `of` for this client.id. `of` may also be the host of a copy of
-    /// the application.
+    /// Like the function above, but returns a part of the host `of`. That host is either the shared
+    /// host of the real clients, or the host of one copy of the application.
     sim::HostId host_of_real_client(std::string_view client_id, sim::HostId of) const;
-    /// Like host_of_real_client(), but called for the first request of a connection.
+    /// Like host_of_real_client(), but also records when this client.id was first used. Call it for
+    /// the first request of a connection.
     sim::HostId host_of_real_connection(std::string_view client_id, sim::HostId of) const;
     /// Returns the names of the copies of the application.
     const std::vector<std::string>& copies() const { return copies_; }
@@ -100,7 +103,8 @@ public:
     /// Returns false if real clients replace the simulated clients of the plan.
     bool runs_own_clients() const { return !external_clients_ || has_traffic(plan_); }
 
-    /// Requires: A process with that name exists. This also applies to all functions below.
+    /// Requires: A process with that name exists. The functions below that take the name of a
+    /// process have the same requirement.
     sim::Process& process(std::string_view name) const;
     sim::Host& host(std::string_view name) const;
     /// Returns the host id for network rules. For "client(ID)", the id refers to a part of a host.
@@ -133,9 +137,10 @@ public:
     /// available.
     const model::metadata::PartitionRegistration* registration(
         const model::TopicPartition& partition) const;
-    /// Returns the partitions that currently exist. If an operator creates, deletes or extends a
-    /// topic, its partitions are taken from the active controller. The partitions of all other
-    /// topics are taken from the plan. With real clients, any topic may change.
+    /// Returns the partitions that currently exist. For a topic that never changes, the partitions
+    /// come from the plan. For a topic that an operator creates, deletes or extends, they come from
+    /// the active controller. In a run with real clients, every topic is treated as one that may
+    /// change.
     std::vector<model::TopicPartition> partitions() const;
     /// Returns all partitions that a topic has at any time during the run.
     std::vector<model::TopicPartition> partitions_ever(std::string_view topic) const;

@@ -33,9 +33,11 @@ std::vector<model::TopicPartition> partitions_of(const World& world, const Consu
     return some;
 }
 
-/// Creates a topic. A large topic takes several requests, because Kafka rejects a request for 10
-/// 000 partitions. The client retries a slow request, and may then find that the first attempt has
-/// already succeeded.
+/// Creates a topic. A large topic takes several requests, because Kafka rejects a request for
+/// 10,000 partitions.
+///
+/// The admin client retries a slow request, although the first attempt may have succeeded. The
+/// errors TOPIC_ALREADY_EXISTS and INVALID_PARTITIONS therefore count as success.
 model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::client::Admin& admin,
                                                  const TopicPlan& plan) {
     using model::wire::ErrorCode;

@@ -24,9 +24,9 @@ struct Asked {
 };
 
 /// A network rule that matches responses to their requests, so that other rules can tell the API of
-/// a response. It does not change any traffic. It must be installed before the rules that use it,
-/// so that it sees each frame first. It remembers a request until the response is sent or the
-/// server's end of the connection is closed.
+/// a response. The watch does not change any traffic. Install the watch before the rules that use
+/// it, so that it sees each frame first. The watch remembers a request until the server sends the
+/// response or closes its end of the connection.
 class ResponseWatch final : public sim::Rule, public sim::TraceSubscriber {
 public:
     /// Requires: `trace` outlives this object.
@@ -45,9 +45,9 @@ public:
 private:
     struct OpenCalls {
         sim::HostId server;
-        /// The number of connection ends on the server's host. A close event names only the host,
-        /// so if both ends are on that host, the connection counts as closed after the second
-        /// event.
+        /// How many ends of the connection are on the server's host: 1, or 2 if the client runs on
+        /// the same host. A close event names only the host. With 2 ends, only the second close
+        /// event proves that the server's end is closed.
         int ends;
         std::map<std::int32_t, Asked> by_id = {};  // The open requests, by correlation id or xid.
     };

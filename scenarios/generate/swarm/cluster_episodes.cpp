@@ -133,7 +133,8 @@ void isr_change_is_late(Episode& episode, Draws& draws) {
     if (!is_removal_late) episode.wait(absence);
     const sim::Duration until_proposed =
         is_removal_late ? absence : draws.duration(300_ms, 1500_ms);
-    // The delay also affects the next ISR change, which could otherwise undo this change.
+    // The fault `late` has no duration, so it also delays the following ISR change. Without a
+    // delay, that second change could undo the first.
     episode.add(late);
     episode.wait(until_proposed);
     if (draws.percent(85)) episode.add(lag);
@@ -179,8 +180,8 @@ void voters_fail_in_turn(Episode& episode, Draws& draws) {
                                 : timeout_in(cluster.config, "controller.quorum.fetch.timeout.ms");
     for (std::int32_t turns = draws.number(2, 4); turns > 0; --turns) {
         const sim::Duration turn = election + draws.duration(300_ms, 1200_ms);
-        // Cut the quorum leader off from the voters, but not from the brokers. It returns at about
-        // the time when its successor is cut off.
+        // Cut the quorum leader off from the other voters, but not from the brokers. The cut ends
+        // at about the time when the next turn of this loop cuts off the new leader.
         episode.add(
             fault::Cut{.from = {leader}, .to = {format::target_of_voters(episode.scenario())}},
             turn + draws.duration(0_ms, 1_s));
@@ -221,9 +222,10 @@ void partitions_fail_in_turn(Episode& episode, Draws& draws) {
     producer.config["linger.ms"] = "300";
     episode.wait(500_ms);
     if (draws.percent(60)) {
-        // A Produce request waits for the first partition. Meanwhile the second partition, which
-        // has already committed its batch, loses its follower. The producer receives
-        // NOT_ENOUGH_REPLICAS_AFTER_APPEND before the request times out.
+        // One Produce request has a batch for each partition. The follower of the first partition
+        // is paused, so the request has to wait. The second partition commits its batch, and then
+        // its follower shuts down. The producer receives NOT_ENOUGH_REPLICAS_AFTER_APPEND before
+        // the request times out.
         producer.keys = 20;
         producer.rate = 10;
         producer.config["request.timeout.ms"] = "1500";
@@ -322,7 +324,8 @@ void broker_bounces(Episode& episode, Draws& draws) {
     if (draws.percent(70)) episode.add(late_control_requests(delay, draws), 200_ms);
     if (draws.percent(70)) give_controller_work(episode, draws);
     episode.wait(draws.duration(0_ms, 200_ms));
-    // Stall the controller's link to ZooKeeper, so that it sees only the broker's new registration.
+    // Stall the controller's link to ZooKeeper. The controller then misses that the broker was
+    // gone, and sees only the broker's new registration.
     if (draws.percent(50)) {
         episode.add(fault::Stall{.from = {"controller"}, .to = {"zookeepers"}},
                     draws.duration(100_ms, time_to_fence(episode) / 3));

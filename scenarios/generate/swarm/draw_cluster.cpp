@@ -42,7 +42,8 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
 
 void draw_zookeeper_timeouts(std::int32_t session, Draws& draws, ClusterScenario& cluster) {
     set_ms(cluster.config, "zookeeper.session.timeout.ms", session);
-    // By default, a broker would wait only one session timeout for the ensemble's first election.
+    // This timeout defaults to the session timeout, which is short here. A starting broker needs
+    // longer, because it must wait for the ensemble's first election.
     set_ms(cluster.config, "zookeeper.connection.timeout.ms", 18'000);
     set_ms(cluster.config, "controller.socket.timeout.ms", draws.one_of({1000, 5000}));
     set_ms(cluster.config, "controlled.shutdown.retry.backoff.ms", 300);

@@ -200,9 +200,10 @@ void add_streams(const Features& features, const Draws& source, Scenario& scenar
     if (features.groups && draws.percent(20)) slow_member(draws, scenario);
 }
 
-// --- Runs that resemble a user's first scenarios. These runs use Kafka's default timeouts. A fault
-// can then end before the cluster notices it, and its effects can start after healing. Runs with
-// short timeouts miss both cases.
+// --- Runs that resemble a user's first scenarios, and use Kafka's long default timeouts.
+//
+// With long timeouts, a fault can end before the cluster notices it. The cluster can also react to
+// a fault only after healing. Runs with short timeouts miss both of these cases.
 
 FaultAction draw_ordinary_action(const Features& features, Draws& draws) {
     std::vector<Target> targets{"leader(orders-0)", "leader(orders-0)", "followers(orders-0)",
@@ -235,7 +236,8 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
     draw_phases(features, length, source.split("phases"), scenario);
     Draws draws = source.split("shape");
     const Draws of_episode = source.split("episode");
-    // A tool that monitors the group's lag reads committed offsets that no member would request.
+    // Sometimes add a tool that monitors the group's lag. It reads the committed offsets even when
+    // no member would request them.
     if (features.groups && source.split("monitor").percent(20)) {
         Episode(scenario, 0_s)
             .add(fault::ReadOffsets{.group = "billing", .every = 200_ms}, scenario.phases.faults);
@@ -251,15 +253,17 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
     // Other faults often disturb the sequence of an episode, so most episodes run alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
     if (needs_streams || draws.percent(10)) return add_streams(features, source, scenario);
-    // Sometimes add only operator actions. Other faults would soon cause an election or a
-    // rebalance, which would hide that a node has missed the operator's change.
+    // Sometimes add operator actions, but no other random faults. This can reveal a node that has
+    // missed the operator's change. Other faults would hide that bug, because they soon cause an
+    // election or a rebalance.
     if (draws.percent(15)) {
         scenario.random_faults.push_back(operations(features, source.split("operator")));
     }
 }
 
 void draw_recreation(Draws draws, Scenario& scenario) {
-    // Otherwise the next Metadata request would recreate the topic with the brokers' defaults.
+    // Turn off automatic topic creation. Otherwise the first Metadata request after the deletion
+    // would recreate the topic with the brokers' defaults.
     scenario.cluster.config["auto.create.topics.enable"] = "false";
     const sim::Duration third = scenario.phases.faults / 3;
     for (std::int32_t i = draws.one_of({1, 1, 1, 0}); i < 2; ++i) {

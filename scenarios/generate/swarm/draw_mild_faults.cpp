@@ -1,6 +1,6 @@
 // This file draws mild faults that last for the whole faults phase. A short fault rarely hits a
-// message that is sent only once, or the gap between two steps of a node. A lasting fault hits all
-// of them. The file also draws the delays inside nodes.
+// message that is sent only once, or the gap between two steps of a node. A fault that lasts for
+// the whole phase covers all such moments. The file also draws the delays inside nodes.
 
 #include <algorithm>
 #include <string>
@@ -84,8 +84,8 @@ fault::Delay draw_inner_delay(DelayPoint point, Draws& draws) {
     return delay;
 }
 
-/// Draws the start of a delay. Most delays start shortly before another fault or at the next change
-/// of a partition, because a delay matters most while leaders and coordinators move. The other
+/// Draws the start of a delay. A delay matters most while leaders and coordinators move. So most
+/// delays start shortly before another fault, or at the next change of a partition. The other
 /// delays start at a random time.
 decltype(FaultPlan::begins) draw_delay_start(const std::vector<FaultPlan>& others,
                                              sim::Duration phase, Draws& draws) {

@@ -1,9 +1,9 @@
 // This file draws the faults and operator actions that the random fault streams and the episodes do
 // not include.
 //
-// It never draws add_partitions by a tool from before Kafka 2.8. That action triggers the known bug
-// topic-id-dropped, after which consumers fetch without a pause. Such a run costs as much as a
-// hundred other runs.
+// The action add_partitions can imitate a tool from before Kafka 2.8, but this file never draws
+// that form. It triggers the known bug topic-id-dropped, after which consumers fetch without a
+// pause. Such a run costs as much as a hundred other runs.
 
 #include <string>
 #include <vector>

@@ -107,10 +107,10 @@ Settings draw_one_rare_key(std::span<const std::string_view> rows, Draws& draws)
 void vary_cluster(Draws draws, ClusterScenario& cluster) {
     set_rare_keys(kRareDynamicKeys, draws, cluster.config);
     set_rare_keys(kRareBrokerKeys, draws, cluster.config);
-    // With replica.fetch.min.bytes, each fetch of a small write waits for the maximum wait time.
-    // With replica.fetch.max.bytes=1, the fetch also returns only one batch. The wait must be
-    // short, so that followers keep up with pipelines and with five members that commit every 200
-    // ms.
+    // With replica.fetch.min.bytes, a follower's fetch of a small write waits for the full
+    // replica.fetch.wait.max.ms. If replica.fetch.max.bytes is also 1, each fetch returns only one
+    // batch. So keep the wait short. Otherwise followers could not keep up with a pipeline, or with
+    // five members that each commit every 200 ms.
     // Source: Kafka, DelayedFetch.tryComplete.
     if (cluster.config.contains("replica.fetch.min.bytes")) {
         cluster.config["replica.fetch.wait.max.ms"] = "25";
@@ -207,8 +207,9 @@ constexpr std::string_view kSmallBrokerLimits[] = {
     "replica.fetch.response.max.bytes=1|400",
     "log.index.size.max.bytes=96|240 log.index.interval.bytes=100",
     "log.cleaner.dedupe.buffer.size=96|240",
-    // This row makes compaction run on the coordinators' logs. It rolls segments by time, because
-    // their segment size cannot be below 1 MiB.
+    // This row makes compaction run on the coordinators' logs. Compaction needs closed segments,
+    // but the segment size of these logs cannot be below 1 MiB. The row therefore rolls segments by
+    // time.
     "log.roll.ms=1000|3000 log.cleaner.backoff.ms=300 log.cleaner.min.cleanable.ratio=0.05 "
     "log.cleaner.delete.retention.ms=2000|60000",
     "producer.id.expiration.ms=4000 producer.id.expiration.check.interval.ms=500",
@@ -298,8 +299,9 @@ void draw_limits(const Features& features, const Draws& source, Scenario& scenar
     if (source.split("metadata").percent(35)) keep_little_metadata(cluster);
     Draws epochs = source.split("epochs");
     if (!features.has_transactions() || !epochs.percent(60)) return;
-    // With transaction.version=2, every transaction uses up one epoch. With older versions, only
-    // failures use up epochs.
+    // Start the producer epoch close to its maximum, so that it overflows during the run. With
+    // transaction.version=2, every transaction increments the epoch. With older versions, only
+    // failures increment it, so fewer epochs are left.
     const std::int32_t left =
         epochs.number(0, features.old_protocols || features.has_zookeeper() ? 2 : 20);
     cluster.first_producer_epoch = static_cast<std::int16_t>(32766 - left);

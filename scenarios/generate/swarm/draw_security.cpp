@@ -71,7 +71,8 @@ void draw_acls(const Features& features, Draws draws, Scenario& scenario) {
     for (AclPlan& acl : acls) {
         if (acl.transactional_id == "payments") *acl.transactional_id += "*";
     }
-    // These ACLs match no topic, but their names sort between the real topic and its prefixes.
+    // These ACLs match no topic. In sorted order, their names lie next to the real topic "orders"
+    // and its prefixes, so they test the authorizer's search for prefix ACLs.
     for (const char* other : {"oak*", "ordeal*", "order", "orders-eu*"}) {
         if (draws.percent(40)) acls.push_back({.user = "*", .deny = {"All"}, .topic = other});
     }
@@ -79,7 +80,8 @@ void draw_acls(const Features& features, Draws draws, Scenario& scenario) {
 
 /// Makes a user without administrative rights send administrative requests.
 void draw_forbidden_requests(Draws draws, Scenario& scenario) {
-    // With this setting, every user may change a resource that has no ACL.
+    // Skip this fault if every user may change a resource that has no ACL. The requests would then
+    // not be forbidden.
     if (scenario.cluster.config.contains("allow.everyone.if.no.acl.found")) return;
     const auto rights = draws.some_of<std::string>({"Describe", "DescribeConfigs", "Read"}, 60);
     scenario.security.acls.push_back({.user = kGuest, .allow = rights, .topic = "orders"});
@@ -161,7 +163,8 @@ void add_security_change(Episode& episode, Draws& draws) {
 /// workloads, and the quota windows are short.
 void draw_quotas(Draws draws, Scenario& scenario) {
     scenario.cluster.config["quota.window.num"] = draws.one_of<std::string>({"2", "2", "3"});
-    // Keep batches small, because a batch that exceeds the quota of all windows is never fetched.
+    // Keep batches small. A consumer can never fetch a batch that is larger than its quota for all
+    // quota windows together.
     for (ProducerScenario& each : scenario.producers) each.config["batch.size"] = "512";
     for (PipelinePlan& each : scenario.pipelines) each.producer_config["batch.size"] = "512";
     const std::string any(kDefaultEntity);

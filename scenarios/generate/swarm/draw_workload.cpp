@@ -21,8 +21,8 @@ void compact(const Features& features, Draws draws, model::config::Settings& con
     config["cleanup.policy"] = features.retention ? "compact,delete" : "compact";
     config["segment.ms"] = draws.one_of<std::string>({"300", "800"});
     config["min.cleanable.dirty.ratio"] = "0.05";
-    // The last value is longer than the run. Only such a value reveals every tombstone that is
-    // removed too early.
+    // With the last value, no tombstone may be removed during the whole run. Only such a long value
+    // reveals every tombstone that a broker removes too early.
     config["delete.retention.ms"] = draws.one_of<std::string>({"300", "1000", "8000", "600000"});
 }
 

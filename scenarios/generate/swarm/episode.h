@@ -62,8 +62,8 @@ namespace episodes {
 
 /// The leadership of a partition moves several times, while its replicas miss records or metadata.
 void leadership_moves(Episode& episode, Draws& draws);
-/// A follower leaves the ISR and rejoins it. One of these two changes reaches the controller late,
-/// and replicas fail in the meantime.
+/// A follower leaves the ISR and rejoins it. The AlterPartition request for one of these two
+/// changes reaches the controller late. Replicas fail while the request is delayed.
 void isr_change_is_late(Episode& episode, Draws& draws);
 /// The replicas of a partition fail one after another. The replica that failed last returns first.
 void replicas_fail_in_turn(Episode& episode, Draws& draws);
@@ -78,8 +78,8 @@ void voters_fail_in_turn(Episode& episode, Draws& draws);
 void partitions_fail_in_turn(Episode& episode, Draws& draws);
 /// A broker fails while several of its log segments are still waiting to be synced.
 void disk_is_behind(Episode& episode, Draws& draws);
-/// A broker is down, and groups have no members, for about a minute. A minute is the shortest time
-/// after which Kafka deletes committed offsets and old metadata.
+/// For about a minute, one broker is down and the groups have no members. Kafka needs at least a
+/// minute before it deletes committed offsets and old metadata.
 void absence_is_long(Episode& episode, Draws& draws);
 /// A coordinator's partition is reassigned several times, sometimes together with a partition of an
 /// ordinary topic.

@@ -21,10 +21,11 @@ struct Features {
     bool retention = false;
     bool recreation = false;  // A topic is deleted and created again.
     bool small_limits = false;
-    /// Clients may run without acks=all, idempotence or retries, or commit without a leader epoch.
+    /// Clients may run without acks=all, idempotence or retries. Consumers may also commit offsets
+    /// without a leader epoch.
     bool unsafe_clients = false;
-    /// The cluster may have only two replicas, min.insync.replicas=1 or unclean elections, for
-    /// example.
+    /// The cluster may use unsafe settings, such as only two replicas, min.insync.replicas=1 or
+    /// unclean elections.
     bool unsafe_cluster = false;
     bool old_protocols = false;  // The cluster uses the defaults and features of older releases.
     bool bad_disks = false;      // Disks may fail, report false syncs or corrupt stored data.
@@ -74,7 +75,8 @@ void draw_rare_faults(const Features& features, Draws draws, Scenario& scenario)
 /// clients.
 void draw_lasting_faults(Draws draws, Scenario& scenario);
 /// Makes the first topic inherit settings from the brokers, and gives clients Kafka's long default
-/// timeouts. The swarm's short timeouts would hide a stuck client, because they soon end its wait.
+/// timeouts. Long timeouts reveal a client that is stuck. With the usual short timeouts, such a
+/// client would soon time out and continue.
 void draw_defaults(Draws draws, Scenario& scenario);
 /// Draws the phases, and one to three faults that are common in production. Most of these faults
 /// last until healing.

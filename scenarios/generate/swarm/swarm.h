@@ -30,9 +30,10 @@ struct SwarmSettings {
 };
 
 /// Draws a random scenario, including its topology, configuration, topics, clients and kinds of
-/// faults. Each seed enables only some features, and varies their intensity, because a run that
-/// does everything at once reaches few rare states ("swarm testing", Groce et al. 2012). The
-/// scenario contains all of these choices. plan_of() then draws the individual records and faults.
+/// faults. plan_of() later draws the individual records and faults.
+///
+/// Each seed enables only some features, and varies their intensity. A run that does everything at
+/// once would reach few rare states ("swarm testing", Groce et al. 2012).
 Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings = {});
 /// Like the function above, but takes all choices from `source`. The seed is only stored in the
 /// scenario.

@@ -38,7 +38,8 @@ struct ApiErrors {
     std::vector<std::string_view> names() const;
 };
 
-/// Returns the APIs for which a fault can inject an error, or select requests by their content.
+/// Returns the APIs whose content a `message` fault understands. Only for these APIs can a fault
+/// inject an error, or select requests by topic, group and so on.
 std::span<const ApiErrors> all_api_errors();
 /// Returns the entry of all_api_errors() for this API, or null if there is no entry.
 const ApiErrors* find_api_errors(std::string_view api);

@@ -36,8 +36,8 @@ struct ReadOffsets {
         .lasting = Lasting::kUntilEnd};
     std::string group;
     sim::Duration every = sim::Duration::seconds(1);
-    /// If true, the coordinator must not return offsets while an open transaction has pending
-    /// offsets.
+    /// The RequireStable flag of the OffsetFetch request. If true, the coordinator must not return
+    /// an offset while an open transaction has a pending commit for it.
     bool require_stable = false;
     static void keys(auto add) {
         add(Key<&ReadOffsets::group, as::Group>{"group", "the group of a [[consumer]]", kRequired});

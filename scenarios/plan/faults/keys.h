@@ -1,6 +1,6 @@
 #pragma once
 
-// Each type of fault uses these types to describe its name and its keys. See
+// Each fault declares its name and its keys with the types in this file. See
 // docs/architecture.md#adding-a-fault.
 
 #include <cstdint>
@@ -52,8 +52,9 @@ using model::FaultArea;
 using model::Lasting;
 
 /// The types of keys. A key's type determines how its value is read, written and validated. The
-/// type also says what the value refers to. Assize uses that information to draw random targets,
-/// and to drop references to the parts that the shrinker has removed.
+/// type also says what the value refers to, such as a broker or a topic. Assize needs this to draw
+/// random targets. The shrinker needs it to drop references to a broker or topic that it has
+/// removed.
 namespace as {
 
 struct Target {};
@@ -75,8 +76,8 @@ struct Chance : Plain {};
 struct PartitionCount : Plain {};
 struct User : Plain {};
 struct ScramUser : Plain {};
-/// `limits` is the minimum, optionally followed by the maximum. For Duration, the limits are in
-/// nanoseconds.
+/// `limits` holds one or two numbers: the minimum and, optionally, the maximum. For Duration, the
+/// limits are in nanoseconds.
 template <class Integer, std::int64_t... limits>
 struct Number : Plain {};
 template <std::int64_t... limits>
@@ -92,8 +93,10 @@ struct Settings : Plain {};
 inline constexpr std::int64_t kHour = 3'600'000'000'000;
 inline constexpr bool kRequired = true;
 
-/// Connects a key of an action to the member that stores its value. If no other key is required, a
-/// file can give the value of the first key without a table, as in `crash = "broker-1"`.
+/// Connects a key of an action to the member that stores its value.
+///
+/// The first key of an action has a short form, which omits the table: `crash = "broker-1"`. The
+/// short form is allowed if the action has no other required key.
 template <auto member, class Type>
 struct Key {
     std::string_view name;

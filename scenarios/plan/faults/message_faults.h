@@ -48,7 +48,7 @@ struct Message {
     Side side = Side::kRequest;
     std::vector<Target> from = {};  // If this is empty, any sender matches.
     std::vector<Target> to = {};
-    // Each of the next five filters, if it is set, selects only requests that contain its value.
+    // The next five fields are filters. If a filter is set, only requests with that value match.
     std::optional<std::string> client_id = std::nullopt;
     std::optional<std::string> topic = std::nullopt;
     std::optional<std::string> partition = std::nullopt;  // For example "orders-0".

@@ -30,8 +30,9 @@ struct RecordTemplate {
 /// producer's name, and {line} is an entry of RecordTemplate::lines.
 inline constexpr std::array<std::string_view, 3> kPlaceholders{"{n}", "{producer}", "{line}"};
 
-/// The header that identifies a record made from a template. It is needed because such records can
-/// otherwise be identical. It is always the last header, and contains the name of the send.
+/// The name of a header that Assize adds to each record made from a template. Such records could
+/// otherwise be identical. The header always comes last, and its value is the name of the send,
+/// such as "producer-1/41".
 inline constexpr std::string_view kSendHeader = "assize-send";
 
 /// Returns the placeholders in `text`, including their braces. The results point into `text`.

@@ -129,9 +129,9 @@ void RecordProcessor::forget(const std::vector<model::TopicPartition>& partition
 /// The application of a group member for the lifetime of one consumer. It polls, processes the
 /// records, and commits offsets as its MembershipPlan specifies.
 ///
-/// A member that commits after processing also commits the offsets of all processed records before
-/// a partition is revoked. A member that commits before processing does not process the records if
-/// the commit fails. It reads them again instead.
+/// If the member commits after processing, it also commits its processed records before a partition
+/// is revoked. If the member commits before processing and the commit fails, it does not process
+/// the records. It reads them again instead.
 class GroupMember final : private model::client::RebalanceListener {
 public:
     /// Requires: The arguments and the objects in `setup` must outlive this object.

@@ -15,7 +15,8 @@
 
 namespace assize::scenarios {
 
-/// The offsets that an application commits or seeks to for a record that it has polled.
+/// Converts a polled record to the offset that an application commits or seeks to. The offset can
+/// include the record's leader epoch.
 class RecordOffsets {
 public:
     explicit RecordOffsets(bool with_leader_epoch) : with_leader_epoch_(with_leader_epoch) {}
@@ -60,8 +61,8 @@ public:
     void run(sim::Fiber& fiber) final;
     bool shut_down() final;
     bool slow_down(sim::Duration by) final;
-    /// Asks the application to close its clients. If the process is restarted, it exits
-    /// immediately.
+    /// Asks the application to close its clients and leave the group permanently. If a fault later
+    /// restarts the process, the process exits immediately.
     void leave();
 
     bool has_left() const { return has_left_; }

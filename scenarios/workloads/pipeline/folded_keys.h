@@ -15,8 +15,9 @@ namespace assize::scenarios {
 /// number of records, and a digest that depends on their order. A missing, repeated or reordered
 /// record therefore changes all later outputs for its key.
 ///
-/// Each new digest is the 64-bit FNV-1a hash of the previous digest followed by the record's
-/// identity, written as 16 hexadecimal digits. For the first record, the previous digest is empty.
+/// The digest is a 64-bit FNV-1a hash, written as 16 hexadecimal digits. The input of the hash is
+/// the previous digest, followed by the identity of the new record. For the first record, the
+/// previous digest is empty.
 class FoldedKeys {
 public:
     struct Input {

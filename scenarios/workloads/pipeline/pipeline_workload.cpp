@@ -69,9 +69,9 @@ private:
 /// for each record (see FoldedKeys), and commits outputs and offsets in transactions.
 ///
 /// The worker follows Kafka's rules for exactly-once processing. It ends its transaction before
-/// partitions are revoked. After partitions are assigned, it waits until their committed offsets
-/// are stable, and then restores the states of their keys. After an abort it reads the same records
-/// again.
+/// partitions are revoked. When it is assigned a partition, it waits until no open transaction has
+/// a pending offset for that partition. It then restores the state of the partition's keys. After
+/// an abort, the worker reads the same records again.
 class PipelineWorker final : private model::client::RebalanceListener {
 public:
     /// Objects that outlive the clients of the worker.
@@ -179,9 +179,9 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     }
 }
 
-/// Returns the newly assigned partitions in which the consumer has a position. Until the consumer
-/// has a position, the previous owner may have an open transaction with pending offsets. The
-/// outputs of that transaction would be incomplete.
+/// Removes the partitions that are ready to be restored from `to_restore_`, and returns them. A
+/// partition is ready once the consumer has a position in it. Before that, the partition's previous
+/// owner may still have an open transaction, so its outputs may be incomplete.
 PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber& fiber) {
     Partitions ready;
     std::erase_if(to_restore_, [&](const model::TopicPartition& each) {
@@ -254,8 +254,8 @@ bool PipelineWorker::send(sim::Fiber& fiber, const model::TopicPartition& partit
     return lasting_.journal.send(fiber, writer_.producer(), std::move(send));
 }
 
-/// Returns true if the transaction is committed, or none was open. Otherwise all records that were
-/// polled since the last commit are read again.
+/// Commits or aborts the open transaction. After an abort, the worker reads all records since the
+/// last commit again. Returns true if the transaction was committed, or if no transaction was open.
 bool PipelineWorker::end_transaction(sim::Fiber& fiber) {
     if (!writer_.transaction()) return true;
     const Ending ending = lasting_.aborts.next() ? writer_.abort(fiber) : commit(fiber);

@@ -19,8 +19,8 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kPauseBeforeRetry = 100_ms;
-/// The longest wait for the leader epochs of a checkpoint. If the topic was deleted and created
-/// again, its epochs may never reach those values.
+/// The longest time to wait until the output topic's leader epochs reach those of the checkpoint
+/// (see OutputEpochs). If the topic was deleted and created again, they may never do so.
 constexpr sim::Duration kWaitForEpochs = 30_s;
 /// The longest wait for the end offsets. After an unclean election, the log may never reach them.
 constexpr sim::Duration kWaitForEnds = 30_s;
@@ -134,8 +134,8 @@ StateRestorer::Ends StateRestorer::high_watermarks(sim::Fiber& fiber, OutputEpoc
             return *ends;
         }
         if (ends) {
-            // Create a new client, because the old client would keep asking the broker that it is
-            // connected to.
+            // The response is out of date. Create a new client that starts at the next broker,
+            // because the old client would keep asking the same broker.
             admin.reset();
             std::rotate(bootstrap.begin(), bootstrap.begin() + 1, bootstrap.end());
         }

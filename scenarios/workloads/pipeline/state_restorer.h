@@ -17,10 +17,12 @@
 
 namespace assize::scenarios {
 
-/// The checkpoint that a worker commits as the metadata of its input offsets. It contains the
-/// highest leader epoch that the worker knows for each output partition. A broker that knows fewer
-/// partitions, or leads in a lower epoch, may be missing outputs. The next owner of the input
-/// partition needs those outputs to restore its state.
+/// The highest leader epoch that a worker knows for each output partition. The worker commits this
+/// "checkpoint" as the metadata of its input offsets.
+///
+/// The next owner of an input partition restores its state from the outputs, so it must read all of
+/// them. The checkpoint lets it detect a broker that is out of date. A broker may be missing
+/// outputs if it knows fewer partitions than the checkpoint, or leads in a lower epoch.
 class OutputEpochs {
 public:
     /// Both overloads add partitions and raise epochs. They never lower an epoch.
@@ -42,8 +44,9 @@ private:
 /// topic in the same way when partitions are assigned.
 ///
 /// The restorer reads with isolation.level=read_committed up to the high watermark. It therefore
-/// waits for open transactions, which an earlier owner of the partitions may still commit. Its
-/// consumer emits no events for the records that it receives.
+/// waits for open transactions to end. This is necessary because an earlier owner of the input
+/// partitions may still commit its transaction. The restorer's consumer emits no events for the
+/// records that it receives.
 class StateRestorer {
 public:
     using Ends = std::map<model::TopicPartition, model::Offset>;

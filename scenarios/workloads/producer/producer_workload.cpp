@@ -8,7 +8,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The pause before the application replaces a producer that a security error has ended.
+/// The pause before the application creates a new producer, after the old one has failed with a
+/// security error.
 constexpr sim::Duration kPauseAfterRefusal = sim::Duration::seconds(1);
 
 }  // namespace

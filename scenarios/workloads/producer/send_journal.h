@@ -18,8 +18,9 @@
 
 namespace assize::scenarios {
 
-/// A record that an application sends. The name of the send, "<process>/<number>", is stored at the
-/// start of the value, followed by a space, or else in a header (see identity()).
+/// A record that an application sends. Each send has a name, "<process>/<number>". The record's
+/// value normally starts with this name and a space. Tombstones and records from a template store
+/// the name in a header instead (see identity()).
 struct JournalSend {
     std::int64_t number;  // The number of the send. The count continues across restarts.
     std::string topic;

@@ -61,7 +61,7 @@ private:
     bool fenced_ = false;
 };
 
-/// Selects the transactions that an application aborts although it could commit them. The selection
+/// Selects the transactions that an application aborts on purpose, without any error. The selection
 /// depends only on the seed of the run.
 class ChosenAborts {
 public:

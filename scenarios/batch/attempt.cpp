@@ -34,7 +34,8 @@ bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& l
     if (limits.judged == Judged::kAsRun) return false;
     checkers::CaveatPolicy policy = limits.caveats;
     if (limits.judged == Judged::kAll) policy.allows_all = false;
-    // Unlike property.choice, this does not include the caveats that the plan expects.
+    // Ask the policy instead of using property.choice. That member also reflects the caveats that
+    // the plan expects, but a search must ignore the plan's expectations.
     const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
     if (choice != kNone) return choice == kDenied;
     return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
@@ -103,8 +104,8 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     }
     if (!outcome.failures.empty()) return end(kViolated);
     if (result.interrupted) return end(kOverLimit, "it was interrupted");
-    // If the plan expects a violation that did not occur, a search does not treat that as a
-    // failure.
+    // The plan may expect a violation that did not occur. Such a run does not count as a failure in
+    // a search.
     const std::string why = checkers::why_undecided(result.verdict);
     end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
 }

@@ -16,8 +16,8 @@ namespace assize::scenarios {
 /// even if the plan expects it.
 enum class Judged : std::uint8_t {
     kAsRun,  // Whatever makes `assize run` fail (see checkers::objections_to()).
-    /// Also counts expected violations of promised guarantees. An expected violation that is
-    /// missing does not count.
+    /// Like kAsRun, with two differences. A violation of a promised guarantee is a failure even if
+    /// the plan expects it. The absence of an expected violation is not a failure.
     kPromises,
     /// Also counts violations of guarantees that were not promised, such as losses with acks=1.
     kAll,
@@ -33,8 +33,9 @@ struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
     sim::Duration max_time = sim::Duration::seconds(1'800);  // The limit in virtual time.
     Judged judged = Judged::kPromises;
-    /// Caveat ids that are listed here take precedence over `judged`. Judged::kAll takes precedence
-    /// over `allows_all`.
+    /// Decides whether a violation with a known cause (a caveat) is a failure. A caveat that is
+    /// listed by its id is handled as listed, whatever `judged` says. With Judged::kAll,
+    /// `allows_all` is ignored.
     checkers::CaveatPolicy caveats = {.allows_all = true};
     bool strict = false;  // See Verdict::is_strict.
 };
@@ -58,7 +59,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits = {}, RunOptions o
 /// Crashes with the same first line get the same signature. Numbers and any text after "; " are
 /// ignored in this comparison.
 Failure crash_failure(std::string_view message);
-/// Does the same for a run in which an assertion of a checker failed.
+/// Like crash_failure(), but for a run in which an assertion of a checker failed.
 Failure internal_failure(std::string_view message);
 
 }  // namespace assize::scenarios

@@ -10,10 +10,10 @@ namespace assize::scenarios {
 
 /// One way in which a run failed.
 ///
-/// Two failures are of the same kind if their signatures are equal. That means that the same
-/// guarantee was violated, and that the violation is explained by the same kinds of events in the
-/// same kinds of processes. Times, numbers and names are ignored. If the cause is known, only the
-/// guarantee and that cause are compared.
+/// Two failures are of the same kind if their signatures are equal. Equal signatures mean that the
+/// same guarantee was violated in the same way. The events that explain the two violations are of
+/// the same kinds, and come from the same kinds of processes. Times, numbers and names are ignored.
+/// If the cause is known, only the guarantee and that cause are compared.
 struct Failure {
     /// What failed, such as "durability.acked-survives", "limit.write_outage", "impact.skipped",
     /// "crash" or "internal-error".
@@ -44,7 +44,7 @@ struct Outcome {
         kInternalError,  // An assertion of a checker failed: see `failures`.
     };
     Ending ending = Ending::kNoVerdict;
-    std::string why = {};  // Why the run is inconclusive, or tested less than its plan specified.
+    std::string why = {};  // The reason if the run is inconclusive or incomplete.
     std::uint64_t trace_hash = 0;
     std::vector<Failure> failures = {};    // The most important failure comes first.
     std::vector<std::string> probes = {};  // The coverage probes that the run reached, sorted.

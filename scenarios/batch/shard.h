@@ -29,8 +29,9 @@ std::optional<Shard> parse_shard(std::string_view text);
 /// The sources are GTEST_SHARD_INDEX with GTEST_TOTAL_SHARDS, the rank in Open MPI or Slurm, the
 /// task of a Slurm array, GitLab's CI_NODE_INDEX, and JOB_COMPLETION_INDEX of a Kubernetes job.
 ///
-/// Kubernetes does not tell a job how many shards there are. Unless JOB_COMPLETIONS is set, the
-/// count is kUnknownShardCount, so that no two shards have a seed in common.
+/// Kubernetes does not tell a job how many shards there are. If JOB_COMPLETIONS is not set, this
+/// function uses kUnknownShardCount as the count. This large count ensures that no two shards have
+/// a seed in common.
 std::optional<Shard> shard_of_environment();
 
 /// Returns a text for folder names, such as "2of4" for shard 2/4.

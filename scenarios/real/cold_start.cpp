@@ -83,7 +83,8 @@ void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTe
     model::client::Admin admin(fiber, cluster.bootstrap(), config);
     create_internal_topics(fiber, plan, admin, brokers.front(), std::ssize(brokers));
 
-    // A broker creates the logs of this topic after the logs of the internal topics.
+    // Create a temporary topic on all brokers. A broker creates logs in order, so once this topic
+    // works, the logs of the internal topics exist too.
     model::client::NewTopic topic{.name = kFirstTopic, .configs = {{"min.insync.replicas", "1"}}};
     for (std::size_t i = 0; i < brokers.size(); ++i) {
         topic.assignments.push_back({brokers[i].id});
@@ -99,7 +100,8 @@ void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTe
         write_and_read(fiber, leader, partition++);
     }
     const bool is_deleted = admin.delete_topic(fiber, kFirstTopic).has_value();
-    // The first pause is longer than a round of polling, so the metadata is up to date afterwards.
+    // Sleep before the first check. The sleep is longer than one round of polling the nodes, so the
+    // check sees up-to-date metadata.
     for (int i = 0; i < 200; ++i) {
         fiber.sleep(kLimitOfColdStep / 200);
         if (is_settled(cluster.image(), !is_deleted)) return;

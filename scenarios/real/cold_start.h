@@ -7,8 +7,8 @@
 namespace assize::scenarios::real {
 
 /// Warms up the JVMs before a run. A new JVM needs seconds for some first-time work that the model
-/// does much faster. Doing this work in advance gives the times in the plan the same meaning for
-/// real nodes as for the model.
+/// does much faster. This function triggers that work before the run, so that the work does not
+/// distort the timing of the plan.
 ///
 /// The function creates the internal topics that the clients would create when they start. It also
 /// writes, reads and deletes a topic on all brokers, and then waits until all replicas are in sync.

@@ -27,8 +27,8 @@ bool has_replica_out_of_sync(const model::wire::MetadataResponse& metadata) {
 
 }  // namespace
 
-// --- Requests. They have no deadline, because a starting node responds late, and because the fiber
-// ends when the node ends.
+// --- Requests. A request has no deadline, because a starting node can respond very late. The fiber
+// cannot wait forever for a dead node, because it ends with the node.
 
 void PolledView::poll(sim::Fiber& fiber, const std::string& node, Service service) {
     const auto ask = service == Service::kBroker       ? &PolledView::ask_broker

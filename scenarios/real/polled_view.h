@@ -21,9 +21,9 @@ namespace assize::scenarios::real {
 /// it can provide without contacting other nodes.
 ///
 /// A node that is disconnected or paused returns outdated information, so the responses are not
-/// merged. The metadata image comes from a single broker. With KRaft, this is a broker that has the
-/// metadata log up to the high watermark of the previous polling round. With ZooKeeper, it is the
-/// controller.
+/// merged. The metadata image comes from a single broker. With KRaft, that broker must have fetched
+/// the metadata log up to the high watermark that the previous polling round reported. With
+/// ZooKeeper, that broker is the controller.
 /// Departs: If no such broker is running, the image stays unchanged. The model uses the
 /// controller's own image instead.
 class PolledView {
@@ -46,9 +46,9 @@ public:
     const model::metadata::MetadataImage& image() const { return image_; }
     std::optional<model::BrokerId> active_controller() const;
     std::optional<std::string> zookeeper_leader() const;
-    /// Returns true if a broker responds and its own metadata lists it as active. Outdated metadata
-    /// does not prove a recovery, so the broker must also have the active controller's log. With
-    /// ZooKeeper, the broker must report the active controller instead.
+    /// Returns true if the broker responds, lists itself in its Metadata response, and has current
+    /// metadata. With KRaft, the metadata is current if the broker has fetched the committed
+    /// metadata log. With ZooKeeper, it is current if it names the active controller.
     bool is_serving(std::string_view broker) const;
     /// Returns true if every broker is serving and knows all other brokers.
     bool are_all_serving() const;
@@ -100,9 +100,10 @@ private:
     ByNode<LeaderAnswer> quorum_leaders_;  // The controllers that claim to be the leader.
     /// The ZooKeeper servers that claim to be the leader, with their last zxid.
     ByNode<std::int64_t> zookeeper_leaders_;
-    /// With ZooKeeper, the controller named in the Metadata response that changed most recently.
-    /// That response is the most reliable, because only a controller can cause a change. In
-    /// contrast, a disconnected former controller keeps naming itself.
+    /// Used only with ZooKeeper. When a broker's Metadata response changes, this member stores the
+    /// controller that the response names. Only a controller can cause such a change, so this
+    /// information is recent. An unchanged response is less reliable, because a disconnected former
+    /// controller keeps naming itself.
     std::optional<model::BrokerId> named_last_;
     ByPartition<Move> moves_;
     bool has_news_ = false;  // True if there is new information since the last update().

@@ -102,7 +102,7 @@ private:
     bool has_had_zookeeper_ = false;
     bool is_warm_ = false;  // True after finish_cold_start() has returned.
     ProcessorTicks ticks_when_warm_;
-    /// The real time that had been skipped when the last line of kClockFile was written.
+    /// The value of RealTimeLoop::left_out() when the last line of kClockFile was written.
     sim::Duration left_out_at_last_line_ = sim::Duration::zero();
 };
 

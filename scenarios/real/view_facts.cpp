@@ -80,10 +80,13 @@ void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::in
     const auto* old = known == topics_.end() ? nullptr : known->second.partition(index);
     if (old && *old == now && known->second.id == topic.id) return;
     const bool is_elected = now.leader && (!old || old->leader != now.leader);
-    // Polling cannot see an unclean election directly, because a replica can join the ISR and be
-    // elected within one round. In that case the replica is not the only ISR member, unless a
-    // reassignment has just finished. The controller can report the end of a reassignment before
-    // the brokers do, so the replica lists are also compared.
+    // The election looks unclean if the new leader was in neither the ISR nor the ELR at the last
+    // poll. But a replica can also join the ISR and be elected cleanly between two polls. Such a
+    // leader is normally not alone in the ISR, so we require an ISR of size 1.
+    //
+    // A reassignment that has just finished can also leave a clean leader alone in the ISR, so we
+    // exclude reassignments. The replica lists are compared too, because the controller can report
+    // the end of a reassignment before the brokers do.
     const bool is_unclean = is_elected && old && now.isr.size() == 1 &&
                             !contains(old->isr, *now.leader) && !contains(old->elr, *now.leader) &&
                             !old->is_reassigning() && old->replicas == now.replicas;

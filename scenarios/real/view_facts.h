@@ -15,9 +15,9 @@ namespace assize::scenarios::real {
 /// and deleted topics. They can be up to one polling round late, and a state that lasts less than a
 /// round may be missed.
 ///
-/// Departs: The reason is always "polled". Offsets are -1. Epochs are also -1, except for the
-/// leader epoch and for `epoch`, which counts the controllers seen so far. `min_isr` is the value
-/// from the topic's creation. A broker counts as fenced if the Metadata response does not list it.
+/// Departs: The reason is always "polled". Offsets are -1. The leader epoch is real, and the field
+/// `epoch` counts the controllers seen so far. All other epochs are -1. `min_isr` is the value from
+/// the topic's creation. A broker counts as fenced if the Metadata response does not list it.
 class ViewFacts {
 public:
     /// Requires: the arguments outlive this object.
@@ -26,7 +26,8 @@ public:
     /// Emits the changes since the last call, on behalf of the controller's process.
     void emit();
     /// Called when a fault of the plan starts. A topic counts as deleted only if a fault has
-    /// requested its deletion. If the cluster loses a topic, its records must be reported as lost.
+    /// requested its deletion. If a topic disappears for any other reason, its records must be
+    /// reported as lost.
     void on_fault(const FaultPlan& planned);
 
 private:

@@ -23,7 +23,7 @@ namespace {
 using model::config::Scope;
 using model::config::Settings;
 
-/// Returns the settings of a plan, grouped by scope. If a key has several values, only one is kept.
+/// The settings of a plan, grouped by scope. If a key has several values, only one is kept.
 using SettingsByScope = std::map<Scope, Settings>;
 
 SettingsByScope settings_in(const Plan& plan) {
@@ -91,8 +91,8 @@ std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& clust
                                           : "that misses one heartbeat")};
 }
 
-/// Returns notes about what secured_cluster() adds when the plan configures security with Kafka's
-/// own keys.
+/// A plan can configure security with Kafka's own keys, and secured_cluster() then adds to these
+/// settings. Returns notes that tell the user what was added.
 std::vector<std::string> notes_on_added_users(const Plan& plan) {
     Settings given = plan.cluster.settings;
     if (model::broker::secure_listener_names(given).empty() && !given.contains("super.users")) {

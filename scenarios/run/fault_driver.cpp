@@ -378,8 +378,9 @@ void FaultDriver::heal(const std::set<std::string>& living) {
     answer_rule_.reset();
 }
 
-/// Adds a note if healing cuts the fault short. That is normal for the last random faults of a run,
-/// so a random fault gets a note only if its duration is longer than the whole faults phase.
+/// Adds a note if healing ends the fault before its planned end. This is normal for the last random
+/// faults of a run. So a random fault gets a note only if its duration is longer than the whole
+/// faults phase.
 void FaultDriver::note_if_cut_short(const FaultProgress& course) {
     const FaultPlan& plan = *course.plan;
     if (!plan.lasts || !began(course) || course.withdrawn_at || course.ended_at) return;
@@ -403,8 +404,9 @@ bool FaultDriver::began(const FaultProgress& course) {
     return course.state == kAsked || course.state == kBegun || course.state == kOver;
 }
 
-/// Returns an explanation if one side of the fault consists only of client ids that no client has
-/// used. Otherwise returns an empty string. The fault must have started.
+/// A fault can name real clients by their client ids. If no client has used any of the ids on one
+/// side of the fault, returns an explanation. Otherwise returns an empty string. The fault must
+/// have started.
 std::string FaultDriver::absent_client(const FaultProgress& course) const {
     const auto is_absent = [&](const std::string& name) {
         return world_.is_absent_client(name, course.ended_at.value_or(world_.simulation().now()));

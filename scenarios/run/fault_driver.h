@@ -29,7 +29,8 @@ struct FaultStatus {
     State state;
     std::string reason;  // Why the fault has not started, or why it affects no client.
     std::string error;   // The error that the operator's request returned.
-    /// How often the fault had an effect. 1 for a fault that always has an effect when it starts.
+    /// How often the fault had an effect. A fault that always has an effect, such as a crash,
+    /// counts once when it starts.
     std::uint64_t hits;
     bool awaits_answer = false;  // True while the operator's first request awaits its response.
     std::string what = {};       // `what`, `targets` and `sides` are empty until the fault starts.
@@ -89,14 +90,14 @@ public:
     /// Both also restore certificates and passwords.
     void end_all();
     void end_planned();
-    /// Called repeatedly during a session. After withdraw(), end_all() or end_planned(), it
-    /// restarts nodes that have exited by themselves, until the next disk fault starts. It also
-    /// removes the ResponseWatch if no fault needs it.
+    /// Called repeatedly during a session. It removes the ResponseWatch once no fault needs it. It
+    /// can also restart nodes that have exited by themselves. A call of withdraw(), end_all() or
+    /// end_planned() turns these restarts on, and the next disk fault turns them off.
     void tend_session();
     /// Restarts a client that is down, unless an active fault keeps the client down.
     void revive(const std::string& client) { down_counts_.revive_if_dead(client); }
-    /// Returns true if a fault is scheduled to start or end without waiting for an event, or if an
-    /// operator's job is running.
+    /// Returns true if something will still happen without an outside trigger. That is the case if
+    /// a fault will start or end at a fixed time, or if an operator's job is running.
     bool has_timed_step() const;
     bool has_active_fault() const;
     std::size_t size() const { return courses_.size(); }
@@ -107,9 +108,9 @@ public:
 
     /// Returns the number of faults that have started.
     std::int64_t begun() const { return begun_; }
-    /// Returns an error for each fault that never started or had no effect. Before heal(), it
-    /// reports only faults that are due but have no target, and faults that can no longer have an
-    /// effect.
+    /// Returns an error for each fault that never started or had no effect. Before heal(), the list
+    /// contains only two kinds of faults. These are faults that are due but have no target, and
+    /// faults that can no longer have an effect.
     std::vector<RunError> errors() const;
     /// Like errors(), but for random faults. A random fault without effect gets a note, not an
     /// error.
@@ -137,8 +138,8 @@ private:
         std::optional<PatternWatch> when = std::nullopt;
         std::optional<PatternWatch> before = std::nullopt;
         sim::Instant since = sim::Instant::origin();  // Events before this time are ignored.
-        /// Replaces the plan's action if that action targets "app". The replacement targets the
-        /// copy of the application whose message triggered the fault.
+        /// Set if the plan's action targets "app". This is the same action, but it targets only one
+        /// copy of the application: the copy whose message triggered the fault.
         std::optional<FaultAction> action = std::nullopt;
         std::optional<Effect> effect = std::nullopt;
         sim::Instant began_at = sim::Instant::origin();

@@ -23,7 +23,8 @@ model::config::ConsumerConfig reader_config(const World& world,
     config.security = world.logins().security_of(kOperatorUser);
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.isolation_level = isolation;
-    // Only CommittedRead needs the interceptor, because FinalRead labels the records itself.
+    // The interceptor labels each record of a real producer with the name of its send. FinalRead
+    // does this itself, so only CommittedRead needs the interceptor.
     const bool is_committed = isolation == model::config::IsolationLevel::kReadCommitted;
     if (is_committed) config.interceptor = world.external_clients();
     config.fetch_max_bytes = 256 * 1024;

@@ -21,8 +21,8 @@ using checkers::kCommittedReader;
 using checkers::kFinalReader;
 
 /// Checks repeatedly after healing whether the pipelines of a run have transformed all their
-/// inputs. The outputs of one pipeline may be the inputs of another, so two checks in a row must
-/// find the same log end offsets.
+/// inputs. The outputs of one pipeline may be the inputs of another. So the pipelines count as
+/// finished only if two checks in a row find the same log end offsets.
 class Drain {
 public:
     /// Requires: The arguments must outlive this object, and this object must exist as long as the

@@ -45,8 +45,9 @@ void HistoryRecorder::on_event(const sim::Event& event) {
     }
 }
 
-/// Accepts a series of events as one unit in two cases. The series starts new sends with a known
-/// partition, or it ends exactly the sends of such a series.
+/// Returns true if the recorder can handle this series of events as one unit. It can do so for a
+/// series that starts new sends with a known partition. It can also do so for a series that ends
+/// all sends of one such unit.
 bool HistoryRecorder::takes_run(const sim::Event& run) {
     if (!is_whole()) return true;
     const auto& open = client_of(run).sends;
@@ -304,8 +305,8 @@ void HistoryRecorder::write_lines(const std::function<void(std::string_view)>& w
     constexpr std::string_view kTypes[] = {"invoke", "ok", "fail", "info"};
     spool_recent();
     std::size_t index = 0;
-    // Jepsen's checks expect read_committed. So if the run has a read_committed final read, the
-    // other final read is left out.
+    // A run can have two final reads, one for each isolation level. Jepsen's checks expect
+    // read_committed, so in that case the read_uncommitted read is left out.
     const auto hidden = process_of(kCommittedReader) ? process_of(kFinalReader) : std::nullopt;
     Operation operation{sim::Instant::origin(), 0, Type::kInfo, Kind::kNemesis};
     for (std::uint64_t at = 0; at < spool_.size(); at += sizeof operation + operation.text_bytes) {

@@ -45,8 +45,9 @@ std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan,
         if (!*happens) needed.push_back(static_cast<std::int64_t>(i));
     }
     if (others.empty()) return needed;
-    // The remaining faults may be able to replace one another, so they are removed one at a time.
-    // The latest faults are removed first, because the report explains the first occurrence.
+    // None of the faults in `others` was needed on its own. But two of them may each cause the
+    // effect, and then one of the two must stay. So remove them one after another. Start with the
+    // latest fault, because the report explains the first occurrence of the effect.
     sim::stable_sort(others, {}, [&](std::size_t fault) {
         const auto* time = std::get_if<AtTime>(&plan.faults[fault].begins);
         return time ? time->at : plan.phases.faults;

@@ -18,11 +18,11 @@ inline constexpr std::int64_t kEventsOfReruns = 1'500'000;
 /// so all events before the disabled fault stay the same.
 Plan without_fault(const Plan& plan, std::size_t fault);
 
-/// Finds the faults that are needed for the headline (the main effect) of a run, by rerunning the
-/// plan without each fault in turn. If several faults can replace one another, the earliest is
-/// kept, so that the returned faults are enough to cause the effect. Returns the indexes of the
-/// faults in the plan, in ascending order. The list is empty if the effect occurs without any
-/// fault.
+/// Finds the faults that cause the headline (the main effect) of a run. It reruns the plan without
+/// each fault in turn. If several faults can each cause the effect, the earliest of them counts as
+/// needed. The returned faults together are therefore enough to cause the effect. Returns the
+/// indexes of the faults in the plan, in ascending order. The list is empty if the effect occurs
+/// without any fault.
 ///
 /// Returns std::nullopt if the reruns would need more than `events_most` events in total, or if a
 /// rerun has no verdict. The limit counts events instead of time, so that the output is the same on

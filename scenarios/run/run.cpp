@@ -41,7 +41,8 @@ constexpr sim::Duration kOperatorLimit = 40_s;
 /// consumers fetch the latest high watermarks.
 constexpr sim::Duration kSettling = 1_s;
 /// The time limit for a transaction to be aborted after its timeout. If the events of the nodes are
-/// not visible, only this wait can distinguish a hanging transaction from one that is still open.
+/// not visible, a hanging transaction looks like any open transaction. The run can only wait this
+/// long and see whether the transaction ends.
 constexpr sim::Duration kAbortLimit = 30_s;
 constexpr sim::Duration kStep = 10_ms;
 
@@ -65,9 +66,10 @@ sim::Duration longest_join(const checkers::RunConfig& setup) {
     return longest;
 }
 
-/// Returns how long a transaction coordinator may wait for a write. The wait can be long if the
-/// leader was waiting for a replica outside the ISR. Such a leader advances its high watermark only
-/// at the next append or ISR change.
+/// Returns how long a transaction coordinator may wait for a write. The wait can be long in the
+/// following case. The leader holds back its high watermark for a replica outside the ISR. When
+/// that replica no longer counts, the leader does not advance the high watermark until the next
+/// append or ISR change.
 sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ProducerSetup& each : setup.producers) {
@@ -76,8 +78,9 @@ sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     return longest;
 }
 
-/// Returns a note if `within` is so short that a crashed broker may still be waiting for its old
-/// session to expire. ZooKeeper expires sessions only once per tick, which adds to the wait.
+/// Returns a note if the time limit for healing (`within`) is too short. A crashed broker cannot
+/// rejoin until its old session has expired, and the limit must allow for that. ZooKeeper expires
+/// sessions only once per tick, which adds to the wait.
 std::optional<std::string> note_on_short_healing(const Plan& plan,
                                                  const checkers::RunConfig& setup) {
     const sim::Duration within = plan.phases.healing.within;
@@ -220,8 +223,9 @@ RunResult Run::go() {
     return std::move(result_);
 }
 
-/// An expected violation that is missing counts only after the faults phase of the plan has ended.
-/// The same applies to a limit that has had nothing to measure.
+/// Computes the verdict so far. Until the faults phase has ended, an expected violation may still
+/// occur, so its absence is not a failure. During that time, the verdict also omits limits that
+/// have not measured anything yet.
 checkers::VerdictSoFar Run::decide(const checkers::Verdict* earlier) {
     auto so_far = checkers_.so_far(expectations(plan_), options_.caveats, earlier);
     checkers::Verdict& verdict = so_far.verdict;
@@ -326,7 +330,8 @@ bool Run::do_faults() {
     return !has_to_stop();
 }
 
-/// Determines which nodes run after healing. These are all nodes, or the core that the plan names.
+/// Determines which nodes run after healing. All nodes run, unless the plan names a subset (the
+/// core).
 bool Run::find_living() {
     const HealingPlan& healing = plan_.phases.healing;
     if (healing.what == HealingPlan::What::kEverything) {
@@ -380,8 +385,8 @@ bool Run::heal() {
 void Run::await_replication(const RecoveryCheck& recovery_check, sim::Instant healed_at) {
     const checkers::RunConfig& setup = checkers_.setup();
     const auto awaits_no_follower = [](const auto& producer) { return producer.acks >= 0; };
-    // We cannot see the log end offsets of real nodes. So wait until every follower must have
-    // either caught up or left the ISR.
+    // We cannot see the log end offsets of real nodes. So wait for a fixed time, after which every
+    // follower has either caught up or left the ISR.
     if (options_.real_nodes && std::ranges::any_of(setup.producers, awaits_no_follower))
         go_on(healed_at + setup.cluster.replica_lag_time_max * 3 / 2 - simulation_.now());
     await(plan_.phases.healing.within,

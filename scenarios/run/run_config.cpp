@@ -39,8 +39,8 @@ std::optional<std::int64_t> in_ms_or_unlimited(std::optional<sim::Duration> dura
 }
 
 checkers::TopicSetup topic_setup(const TopicPlan& plan, const model::config::BrokerConfig& broker) {
-    // The broker's values are copied again here, so that a bug in topic_defaults() does not also
-    // mislead the checkers.
+    // topic_defaults() should already have copied these values from the broker. Copy them again, so
+    // that a bug in that function cannot affect both the model and the checkers.
     model::config::TopicConfig defaults = model::config::topic_defaults(broker);
     defaults.min_insync_replicas = broker.min_insync_replicas;
     defaults.unclean_leader_election_enable = broker.unclean_leader_election_enable;
@@ -334,8 +334,9 @@ private:
     std::map<std::pair<checkers::KeyOwner, std::string>, model::config::Settings> own_;
 };
 
-/// Allows the topic to do whatever the `changed` settings enable. The keys can be topic keys or
-/// broker keys, because their names have the same endings.
+/// Records in `topic` that the `changed` settings may enable compaction or unclean elections, or
+/// may shorten delete.retention.ms. The compaction keys are matched by their ending, so that both
+/// the topic key and the broker key (with the prefix "log.") are found.
 void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& changed) {
     for (const auto& [key, value] : changed) {
         if (key == "unclean.leader.election.enable" && value == "true")

@@ -6,7 +6,8 @@
 namespace assize::scenarios {
 
 /// Returns the parts of a plan that determine which guarantees hold. Missing values get Kafka's
-/// defaults. Invalid values also get the defaults here, because World and Workloads reject them.
+/// defaults. This function does not validate the settings, because World and Workloads do that. It
+/// uses the default in place of an invalid value.
 checkers::RunConfig run_config(const Plan& plan);
 
 /// Like run_config(), for a run in which the events of the nodes are not visible. No event then

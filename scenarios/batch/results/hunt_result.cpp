@@ -14,7 +14,8 @@ std::string as_option(const Shard& shard) {
     return fmt::format("{}/{}", shard.number(), shard.count);
 }
 
-/// Returns the value of --runs that makes this shard run the same seeds again.
+/// Returns the value of --runs that repeats all runs of this part. The option counts the runs of
+/// all shards together.
 std::uint64_t runs_of_whole_hunt(const HuntPart& part) {
     if (part.runs == 0) return 0;
     return static_cast<std::uint64_t>(part.runs - 1) * part.shard.count + part.shard.index + 1;

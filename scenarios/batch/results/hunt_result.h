@@ -86,8 +86,8 @@ inline constexpr const char* kCaveatExample = "caveat: ";
 struct SingleFault {
     std::int64_t runs = 0;
     std::int64_t runs_with_loss = 0;
-    /// For each piece of advice, such as "acks=all instead of 1", the number of runs that lost
-    /// records and got this advice.
+    /// Counts how often each piece of advice was given for a run that lost records. The key is the
+    /// advice, such as "acks=all instead of 1".
     std::map<std::string, std::int64_t> advice = {};
 
     void add(const SingleFault& more);
@@ -107,7 +107,8 @@ struct HuntResult {
     std::uint64_t seed = 0;     // The seed of the first run.
     std::int64_t runs = 0;      // The number of runs with fresh seeds.
     std::int64_t replayed = 0;  // The number of plans from the corpus that were run.
-    /// The number of extra runs for comparing traces, or of extra sessions for shrinking.
+    /// The number of extra runs that were made to compare traces. With a real application, this is
+    /// the number of extra sessions that shrinking took.
     std::int64_t repeated = 0;
     /// The number of runs with each ending, such as "held" or "violated".
     std::map<std::string, std::int64_t> endings = {};
@@ -117,7 +118,7 @@ struct HuntResult {
     std::map<std::string, OpenRuns> open = {};  // The inconclusive runs, by ending and guarantee.
     /// The number of runs in which each caveat caused a violation.
     std::map<std::string, std::int64_t> caveats = {};
-    /// The lowest seed of such a run, for each caveat.
+    /// For each caveat, the lowest seed of a run in which the caveat caused a violation.
     std::map<std::string, std::uint64_t> caveat_seeds = {};
     std::int64_t runs_with_unscoped_caveat = 0;
     /// The number of runs that lost acknowledged records, even if the settings allowed the loss.
@@ -132,7 +133,7 @@ struct HuntResult {
     std::int64_t events = 0;
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
-    /// The last run that reached a new probe or found a new kind of failure.
+    /// The number of the last run that reached a new probe or found a new kind of failure.
     std::int64_t last_new_run = 0;
     std::vector<std::string> errors = {};  // Files that could not be written.
     bool interrupted = false;
@@ -140,7 +141,8 @@ struct HuntResult {
     std::optional<SessionCounts> sessions = std::nullopt;
     /// The lowest exit code among the runs of each scenario. The swarm has an empty scenario name.
     std::map<std::string, std::int64_t> best_exit_codes = {};
-    /// The keys are kLossExample, kCaveatExample followed by an id, and the keys of `open`.
+    /// One example run for each effect. A key is kLossExample, or kCaveatExample followed by a
+    /// caveat's id, or one of the keys of `open`.
     std::map<std::string, ExampleRun> examples = {};
 };
 

@@ -10,7 +10,7 @@
 
 namespace assize::scenarios {
 
-/// A test case. It has passed if it has no outcome other than "system-out".
+/// A test case. It has passed unless it has a "failure", "error" or "skipped" outcome.
 struct JunitCase {
     struct Outcome {
         const char* element;  // "failure", "error", "skipped" or "system-out"
@@ -35,10 +35,10 @@ std::string to_junit(const JunitSuite& suite);
 /// Returns the JUnit file for a hunt. It has one test case for each guarantee, and the test cases
 /// "crash" and "determinism".
 ///
-/// `trouble` says why the hunt does not pass for a reason other than its failures, and is normally
-/// empty. If it is not empty, it becomes the error of an additional test case named "hunt".
-/// Guarantees without a failure are then reported as skipped, so that a killed or inconclusive hunt
-/// does not appear to have passed.
+/// `trouble` is normally empty. It describes a problem of the hunt itself, for example that the
+/// hunt was killed. If `trouble` is set, the file gets an additional test case named "hunt" with
+/// this error. Guarantees without a failure are then reported as skipped, so that a killed or
+/// inconclusive hunt does not appear to have passed.
 std::string to_junit(const HuntResult& result, const std::vector<std::string>& properties,
                      const std::string& git, const std::string& trouble);
 

@@ -40,7 +40,7 @@ std::string as_comment(const std::string& note) {
     return comment;
 }
 
-/// Returns "at 2s; it can start between 1.5s and 2.7s".
+/// Returns a text such as "at 2s; it can start between 1.5s and 2.7s".
 std::string when(const FaultPlan& fault, const NeededFault& needed) {
     const auto* begins = std::get_if<AtTime>(&fault.begins);
     if (!begins) return "at its event";

@@ -17,8 +17,8 @@ std::string commented_plan(const Plan& plan, const Failure& failure, const std::
 /// Returns a sentence that names the failed check and describes its first violation.
 std::string sentence_about(const Failure& failure);
 
-/// Returns a line for each fault that a shrunk plan needs, followed by the times at which the fault
-/// can start.
+/// Returns a line for each fault that a shrunk plan needs. The text also gives the times at which
+/// each fault can start.
 std::string needed_faults_of(const Shrunk& shrunk);
 /// Returns a sentence that says how much was removed from the original plan.
 std::string reduction_of(const Shrunk& shrunk, const Plan& original);

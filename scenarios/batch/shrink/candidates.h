@@ -17,8 +17,9 @@ enum class Fixed : std::uint8_t {
 };
 
 /// A lazy sequence of simpler variations of a plan, used by shrink() and by RapidCheck. Each
-/// candidate differs from the plan, and may be invalid. Parts such as faults are first removed all
-/// at once, then in halves, in quarters, and so on down to single parts.
+/// candidate differs from the plan, and may be invalid. To remove the faults, for example, the
+/// sequence first tries to remove all of them. It then tries each half, each quarter, and so on
+/// down to single faults.
 /// Source: Zeller and Hildebrandt, "Simplifying and isolating failure-inducing input" (2002).
 class Candidates {
 public:
@@ -33,8 +34,9 @@ public:
     /// Returns up to `most` further candidates, all of the same kind. Returns an empty list when no
     /// candidates are left.
     std::vector<Plan> next(std::size_t most);
-    /// Continues with variations of `plan`, which was at position `index` in the last result of
-    /// next(). The kinds of candidates that have already been tried are not repeated.
+    /// Makes `plan` the plan from which further candidates are derived. `index` is the position of
+    /// `plan` in the last result of next(). The kinds of candidates that have already been tried
+    /// are not repeated.
     void accept(Plan plan, std::size_t index);
 
 private:
@@ -44,7 +46,8 @@ private:
 
     Plan plan_;
     Options options_;
-    /// An index into the concatenation of kShortenings, all_parts() and kClarifications.
+    /// The current kind of candidates. The kinds are numbered in this order: kShortenings,
+    /// all_parts(), kClarifications.
     std::size_t step_ = 0;
     /// The number of parts to remove at once. 0 if it is not set yet or there are no parts.
     std::size_t chunk_ = 0;

@@ -12,9 +12,9 @@
 
 namespace assize::scenarios {
 
-/// The choices that a plan leaves open and the cluster makes during a run. They include which
-/// processes had a role when a fault started, the partition of each record, and the replicas of
-/// each partition.
+/// The choices that the cluster makes during a run, because the plan leaves them open. For example,
+/// the plan of a fault may target "the leader", and the run shows which broker that was. The
+/// partition of each record and the replicas of each partition are also such choices.
 struct Choices {
     struct BegunFault {
         sim::Duration at;  // Since the start of the faults phase.

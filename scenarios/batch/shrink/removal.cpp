@@ -90,7 +90,8 @@ void remove_pairs_of_zookeepers(Plan& plan, std::size_t begin, std::size_t end) 
 
 using SettingsVisitor = std::function<void(model::config::Settings&)>;
 
-/// Calls `visit` without the keys that every plan file has, so that those keys cannot be removed.
+/// Calls `visit` on the settings, but hides the keys in `defaults` during the call. Every plan file
+/// has these keys, so shrinking must not remove them.
 void visit_without(model::config::Settings& settings,
                    std::span<const format::ConsumerDefault> defaults,
                    const SettingsVisitor& visit) {
@@ -116,9 +117,9 @@ void each_settings(Plan& plan, const SettingsVisitor& visit) {
 
 constexpr std::string_view kBrokerSessionKey = "broker.session.timeout.ms";
 
-/// Extracts the heartbeat interval if the session timeout is also set, so that the interval is not
-/// removed on its own. With the default interval and a short session timeout, brokers would be
-/// fenced all the time.
+/// Takes the heartbeat interval out of `settings` if the session timeout is also set. This prevents
+/// shrinking from removing the interval while it keeps the timeout. With the default interval and a
+/// short session timeout, brokers would be fenced all the time.
 model::config::Settings::node_type take_heartbeat(model::config::Settings& settings) {
     if (!settings.contains(kBrokerSessionKey)) return {};
     return settings.extract("broker.heartbeat.interval.ms");

@@ -19,7 +19,8 @@ struct Parts {
 /// Returns the number of records in the lists of all producers.
 std::size_t count_records(const Plan& plan);
 
-/// Returns all types of parts. The types whose removal speeds up later runs the most come first.
+/// Returns all types of parts. They are ordered by how much their removal speeds up later runs,
+/// with the largest gain first.
 std::span<const Parts> all_parts();
 
 /// Returns the plan without the parts in [begin, end), and without references to them.

@@ -39,7 +39,8 @@ public:
     };
     /// Sets the expected number of events. Later runs are stopped if they take far more events.
     void expect_events(std::uint64_t events);
-    /// Sets the percentage of the real time limit that may be used, including the time used so far.
+    /// Lets the runner continue until `percent` percent of the real time limit has been used. The
+    /// time that was already used counts too.
     void allow_percent_of_time(int percent) { percent_of_time_ = percent; }
 
     /// Returns the first plan that fails in the same way, or std::nullopt if there is no such plan.
@@ -77,8 +78,8 @@ private:
 };
 
 constexpr std::int64_t kNanosecondsPerPercent = 10'000'000;  // One percent of a second.
-/// The number of plans for each worker that are converted to text at once. The number is small,
-/// because the later plans are often not needed.
+/// Plans are converted to text in batches. A batch has this many plans for each worker. The number
+/// is small, because the later plans are often not needed.
 constexpr std::size_t kPlansPerWorker = 4;
 
 std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const std::string& kind,
@@ -188,7 +189,8 @@ using namespace sim::literals;
 
 constexpr int kBisections = 5;
 
-/// The state of a search for the earliest or latest start time of a fault that makes the plan fail.
+/// The state of a search for one bound of a fault's start time. The bound is the earliest or the
+/// latest start time with which the plan still fails.
 struct BoundSearch {
     std::size_t fault;
     Duration fails;      // A start time with which the failure occurs.

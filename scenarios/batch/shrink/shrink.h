@@ -17,7 +17,8 @@ namespace assize::scenarios {
 struct NeededFault {
     std::size_t fault;  // Index in Plan::faults.
     /// The failure occurred for every tested start time in [earliest, latest]. The times are
-    /// measured from the start of the faults phase. They are equal if an event triggers the fault.
+    /// measured from the start of the faults phase. `earliest` equals `latest` if an event triggers
+    /// the fault.
     sim::Duration earliest;
     sim::Duration latest;
 };

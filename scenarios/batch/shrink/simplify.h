@@ -36,12 +36,12 @@ std::vector<Plan> round_send_times(const Plan& plan);
 /// Replaces each role, such as leader, with the processes that had the role in a run. Replaces each
 /// triggering event with the time at which it occurred.
 std::vector<Plan> name_targets(const Plan& plan);
-/// Restricts faults that affect all messages or disk operations to only the nth one. Also shortens
-/// lists of targets.
+/// Changes a fault that affects many messages or disk operations, so that it affects only the nth
+/// message or operation. Also shortens lists of targets.
 std::vector<Plan> narrow_rules(const Plan& plan);
-/// Removes faults and also changes the seed. Removing a fault changes all later latencies. So a
-/// failure that depends on an unlikely coincidence can disappear even if the removed fault was not
-/// needed, and another seed may bring it back.
+/// Removes faults and also changes the seed. Removing a fault changes all later latencies. A
+/// failure that depends on exact timing can therefore disappear, even if the removed fault was not
+/// its cause. Another seed may bring the failure back.
 std::vector<Plan> remove_faults_and_reseed(const Plan& plan);
 
 // --- Cluster and clients. (simplify_cluster.cpp, simplify_clients.cpp)

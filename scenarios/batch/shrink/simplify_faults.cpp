@@ -52,8 +52,8 @@ bool name_targets_of(FaultPlan& fault, const Choices::BegunFault& begun) {
     return is_changed;
 }
 
-/// Returns a copy of the fault that affects only the nth message or disk operation. A delay fault
-/// is restricted to its first `nth` delays instead.
+/// Returns a restricted copy of the fault. The copy affects only the nth message or disk operation.
+/// A delay fault is restricted to its first `nth` delays instead.
 std::optional<FaultAction> only_nth(const FaultAction& action, std::uint64_t nth) {
     if (const auto* message = std::get_if<fault::Message>(&action); message && !message->nth) {
         fault::Message one = *message;

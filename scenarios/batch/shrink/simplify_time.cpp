@@ -102,7 +102,8 @@ Plan ended_at(Plan plan, Duration end) {
     return plan;
 }
 
-/// Returns a copy of the plan in which the start of the faults phase is shortened by `by`.
+/// Returns a copy of the plan without the first `by` of its faults phase. The rest of the phase
+/// moves earlier by that time.
 Plan begun_earlier(Plan plan, Duration by) {
     plan.phases.faults -= by;
     for (FaultPlan& fault : plan.faults) {

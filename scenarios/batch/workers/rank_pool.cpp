@@ -88,8 +88,8 @@ std::optional<JobPool::Done> RankPool::take(const std::function<bool()>& interru
         if (auto done = local_.take(needs_early_heartbeat)) done_.push_back(std::move(*done));
         if (done_.empty()) poll(nullptr, 0, kRankPollMs);
     }
-    // With many ranks a result is always available, so check for an interruption even if there is
-    // one.
+    // Check for an interruption even if a result is ready. With many ranks, a result is always
+    // ready, so the interruption would otherwise never be noticed.
     if (done_.empty() || (interrupted && interrupted())) return std::nullopt;
     Done first = std::move(done_.front());
     done_.pop_front();

@@ -20,7 +20,8 @@ namespace assize::scenarios {
 /// responds later.
 class RankPool final : public JobPool {
 public:
-    /// Returns the seed of a job, or std::nullopt if only this rank has the job's plan.
+    /// Returns the seed from which any rank can create the job's plan. Returns std::nullopt if the
+    /// plan exists only on rank 0.
     using SeedOf = std::function<std::optional<std::uint64_t>(std::uint64_t job)>;
 
     /// Requires: `ranks` and `local` must outlive this object. `local` must poll every kRankPollMs.
@@ -58,8 +59,9 @@ private:
     Stopwatch since_alive_;
 };
 
-/// Runs the seeds that a RankPool sends as jobs in `local`, which has `workers` workers. Returns
-/// true when rank 0 stops the hunt, and false if rank 0 is silent for a minute.
+/// Receives seeds from the RankPool on rank 0, and runs each seed as a job in `local`. `workers` is
+/// the number of workers in `local`. Returns true when rank 0 stops the hunt, and false if rank 0
+/// is silent for a minute.
 /// Requires: `local` must poll every kRankPollMs.
 bool serve_rank_zero(Ranks& ranks, JobPool& local, int workers);
 

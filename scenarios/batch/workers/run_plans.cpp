@@ -11,9 +11,10 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Decides whether the workers fork their runs at the branch point. A fork copies the memory pages
-/// that its run changes, which takes about as long as a short warm-up. So forking saves time only
-/// if each worker gets several plans that start with the same events.
+/// Decides whether a worker runs the common start of the plans only once, and then forks for each
+/// plan. A forked process must copy each memory page that it changes. This copying takes about as
+/// long as a short warm-up. So forking saves time only if each worker gets several plans that start
+/// with the same events.
 RunStart start_for(const std::vector<const Plan*>& plans, int workers) {
     const auto round = static_cast<std::size_t>(workers);
     const bool saves_time = plans.size() > 4 * round && can_branch(*plans[0], *plans[2 * round]);

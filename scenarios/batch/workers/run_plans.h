@@ -18,8 +18,8 @@ struct RunPlansOptions {
     int wall_seconds = 60;  // A run that takes longer is stopped, and ends with kOverLimit.
 };
 
-/// Receives the outcome of the plan with the given index. If it returns n, only the first n plans
-/// are still needed.
+/// Receives the outcome of the plan with the given index. The function returns a number n, which
+/// means that only the first n plans are still needed.
 using OnOutcome = std::function<std::size_t(std::size_t index, const Outcome& outcome)>;
 
 /// Runs plans in parallel until all needed plans have finished or `interrupted` returns true.

@@ -98,9 +98,12 @@ private:
         if (!is_abandoned_) answer(outcome);
     }
 
-    /// Forks a child for each job that can continue the run, and returns the job's plan in that
-    /// child. In this process, the function returns at the first job that cannot continue the run.
-    /// The run is then abandoned, and that job starts from the beginning.
+    /// Called when the run of `trunk` has reached its branch point. For each job that can continue
+    /// from this point, the function forks a child and waits for it. In the child, the function
+    /// returns the job's plan.
+    ///
+    /// Sooner or later, the parent receives a job that cannot continue from this point. The parent
+    /// then abandons the run and returns `trunk`. The new job later runs from the beginning.
     const Plan& fork_branches(const Plan& trunk) {
         const pid_t parent = getpid();
         do {
@@ -200,8 +203,9 @@ void set_limits() {
 #endif
 }
 
-/// Redirects the output to the log, and closes all other descriptors except the socket. If this
-/// process kept the sockets of other workers open, those workers would never see them close.
+/// Redirects the output to the log, and closes all other descriptors except the socket. The fork
+/// has inherited the parent's sockets to the other workers. If these sockets stayed open here, the
+/// other workers would not notice when the parent closes them.
 void keep_only(const WorkerEnds& ends) {
     constexpr unsigned kFirst = 3;
     dup2(ends.log, STDOUT_FILENO);
@@ -231,7 +235,7 @@ constexpr std::size_t kMessageBytes = 4096;
     throw std::system_error(errno, std::generic_category(), what);
 }
 
-/// Returns how a process ended. Kills it if it is still running.
+/// Kills the process if it is still running. Then returns how the process ended.
 int end_of(pid_t process) {
     kill(process, SIGKILL);
     int status = 0;

@@ -17,8 +17,9 @@ namespace assize::scenarios {
 /// The point at which a worker starts each run.
 enum class RunStart : std::uint8_t {
     kBeginning,
-    /// A run stops at its branch point, and is forked for each job that can continue from that
-    /// point (see scenarios/run/branch.h). The outcomes are the same as with kBeginning.
+    /// The worker runs the common start of several plans only once, up to the branch point (see
+    /// scenarios/run/branch.h). It then forks for each job that can continue from that point. The
+    /// outcomes are the same as with kBeginning.
     kBranchPoint,
 };
 
@@ -58,8 +59,8 @@ public:
     /// Describes how a process ended.
     struct Death {
         std::string message;  // The first line says why the process ended.
-        /// True if the process was killed by a signal that no program sends to itself, such as
-        /// SIGKILL.
+        /// True if a signal from outside killed the process. This is assumed for signals such as
+        /// SIGKILL, which a program does not send to itself.
         bool from_outside;
         bool is_internal_error;  // An assertion of a checker has failed.
     };

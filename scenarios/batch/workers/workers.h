@@ -54,7 +54,7 @@ public:
 
     bool has_room() const override;
     void give(std::uint64_t job) override;
-    /// `interrupted` may call give().
+    /// The callback `interrupted` is allowed to call give().
     std::optional<Done> take(const std::function<bool()>& interrupted = {}) override;
 
 private:

@@ -39,7 +39,8 @@ sim::Result<Addresses, std::string> Addresses::reserve(const model::ClusterConfi
     if (made.nodes_.size() > kMostNodes) {
         return sim::Failure(fmt::format("a real cluster can have at most {} nodes", kMostNodes));
     }
-    // All runs bind the same address, so the kernel gives each port to only one of them.
+    // Reserve each port by binding it on a fixed address. Concurrent runs use the same address, so
+    // the kernel gives each port to only one run.
     sockaddr_in claimed{};
     claimed.sin_family = AF_INET;
     claimed.sin_addr.s_addr = inet_addr("127.1.0.0");
@@ -71,8 +72,9 @@ std::string Addresses::hosts_file(std::string_view node) const {
     gethostname(machine.data(), machine.size() - 1);
     std::string text;
     for (const NodeServices& target : nodes_) {
-        // A ZooKeeper server listens on the name that it gives to the other servers, so that name
-        // must resolve to the server's own address.
+        // Names normally resolve to addresses of the proxy. But a ZooKeeper server uses its own
+        // name to choose the address on which it listens. So that name must resolve to the server's
+        // own address.
         const bool binds_name =
             target.name == node && target.services.front() == Service::kZooKeeperClient;
         text +=

@@ -46,11 +46,12 @@ public:
     const std::vector<NodeServices>& nodes() const { return nodes_; }
     std::uint16_t port(Service service) const;
 
-    /// The addresses are numeric IPv4 addresses.
-    /// Requires: The named nodes exist. This applies to the next three functions.
+    /// These two functions return numeric IPv4 addresses.
+    /// Requires: The named nodes exist.
     std::string own_address(std::string_view node) const;
     std::string address_for(std::string_view source, std::string_view target) const;
     /// Returns the content of the node's file for -Djdk.net.hosts.file.
+    /// Requires: The node exists.
     std::string hosts_file(std::string_view node) const;
 
 private:

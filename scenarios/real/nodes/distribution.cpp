@@ -155,8 +155,9 @@ std::optional<std::string> version_of_jars(const std::vector<std::filesystem::pa
     return version;
 }
 
-/// Returns the cache folder for derived files. Its name depends on the Java version and on the path
-/// and date of each jar, because Java's class archive is valid only while these stay the same.
+/// Returns the cache folder for derived files. Java's class archive is valid only for the same Java
+/// and the same jars. So the folder's name depends on the Java version, and on the path and date of
+/// each jar.
 std::filesystem::path derived_folder_of(const Distribution& found) {
     sim::RunningHash hash;
     hash.add(found.java_version);

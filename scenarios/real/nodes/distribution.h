@@ -49,9 +49,9 @@ using Progress = std::function<void(const std::string&)>;
 /// Finds Java and Kafka's jars. Java is searched in JAVA_HOME and then in PATH. If `choice` is a
 /// version, Maven downloads the jars once into cache_folder(). Several processes can safely call
 /// this function at the same time.
-/// Fails: Java is missing or too old, or Maven, the network or the jars in the folder are missing.
-/// The message says what to do instead. The function also fails if the release does not suit
-/// `cluster`. ZooKeeper needs Kafka 3.9, and KRaft needs 4.1 or later.
+/// Fails: Java is missing or too old, the download fails, or the folder has no jars. The message
+/// says what to do instead. The function also fails if the release does not suit `cluster`.
+/// ZooKeeper needs Kafka 3.9, and KRaft needs 4.1 or later.
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress = {});

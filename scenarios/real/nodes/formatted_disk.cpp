@@ -96,7 +96,7 @@ sim::Result<void, std::string> FormattedDisk::write(int disk) const {
     }
     std::uint64_t number = static_cast<std::uint64_t>(disk) << 32;
     for (const std::filesystem::path& folder : folders_) {
-        // Kafka reserves ids whose first half is 0.
+        // Add 1, because Kafka reserves the directory ids whose first 64 bits are 0.
         const model::Uuid id(static_cast<std::uint64_t>(node_.value()) + 1, ++number);
         TRY(write_whole_file(folder / "meta.properties",
                              model::log::write_meta_properties({cluster_id_, node_, id})));

@@ -39,7 +39,7 @@ void await_jvm(NodeProcess& jvm, const std::function<bool()>& is_done) {
 sim::Result<void, std::string> NodeProcess::start() {
     INVARIANT(!is_running(), "the last JVM of the node has ended");
     if (needs_blank_disk_) {
-        // Rename the old data, because removing the files would take too long during a run.
+        // Rename the old data folder, because deleting it would take too long during a run.
         std::error_code error;
         const std::string old_disk = fmt::format("{}.disk-{}", setup_.data.string(), disks_);
         if (std::filesystem::exists(setup_.data, error))

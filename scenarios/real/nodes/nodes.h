@@ -21,7 +21,7 @@ namespace assize::scenarios::real {
 
 /// The JVM of one node. The object survives restarts of the JVM. Only stop() waits for the JVM. A
 /// signal has no effect if the JVM is not running. The JVM is killed when this object is destroyed,
-/// or when this process ends for any reason.
+/// or when Assize ends for any reason.
 class NodeProcess {
 public:
     struct Setup {

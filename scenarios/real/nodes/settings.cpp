@@ -20,7 +20,8 @@ constexpr std::string_view kWithheldKeys =
     "zookeeper.clientCnxnSocket zookeeper.metadata.migration.enable broker.id max.connections* "
     "log.dir *log.dirs metadata.log.dir remote.* kafka.metrics.* metric.reporters config.providers "
     "ssl.* sasl.* security.* delegation.token.* *.class *.class.name *.assignors";
-/// For these keys, the model accepts only classes that come with Kafka.
+/// These keys name classes, but are still passed to real nodes. That is safe, because the model
+/// accepts only classes that come with Kafka.
 constexpr std::string_view kKeysWithKnownClasses = "authorizer.class.name replica.selector.class";
 
 /// Smaller values than Kafka's defaults, which are meant for a large machine. Even an idle thread

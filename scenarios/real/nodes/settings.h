@@ -15,9 +15,9 @@ namespace assize::scenarios::real {
 /// except for listeners, security and log directories.
 bool is_withheld_from_nodes(std::string_view key);
 
-/// Returns a sentence for each setting that the model supports but a real node cannot use. This
-/// applies to listeners that are configured for an individual broker. Empty if there are no such
-/// settings.
+/// Returns a sentence for each listener setting that the plan sets on an individual broker. The
+/// model supports such settings, but a real broker has only one listener, which is behind the
+/// proxy.
 std::vector<std::string> refused_settings(const model::ClusterConfig& cluster);
 
 /// Returns the folder for all data of a node, relative to the folder of the nodes.

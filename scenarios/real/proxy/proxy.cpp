@@ -20,9 +20,9 @@ namespace {
 constexpr sim::Duration kClosedPortInterval = sim::Duration::milliseconds(20);
 /// The default of `socket.connection.setup.timeout.ms`.
 constexpr sim::Duration kConnectionSetupLimit = sim::Duration::seconds(10);
-/// A ZooKeeper follower retries a refused connection, because its leader opens the port only after
-/// the election. Behind the proxy the follower never sees the refusal, so the proxy retries
-/// instead.
+/// A ZooKeeper leader opens its port only after the election, so a follower normally retries a
+/// refused connection. But the proxy accepts every connection, so the follower never sees a
+/// refusal. The proxy therefore does the retries.
 /// Source: Learner.LeaderConnector.
 constexpr int kAttemptsOfLearner = 5;
 constexpr sim::Duration kBackoffOfLearner = sim::Duration::milliseconds(100);
@@ -143,9 +143,10 @@ void Proxy::forward(sim::Fiber& fiber, const Exit& exit, OwnedDescriptor accepte
         connection = simulation.network().connect(fiber, to, deadline);
     }
     if (!connection) return socket.reset_on_close();
-    // Drop the connection if the client has given up in the meantime, because without the proxy it
-    // would have sent nothing. ZooKeeper elections are an exception, because the server with the
-    // lower id sends its name and then closes the connection immediately.
+    // The node may have closed its socket while the proxy was connecting. Drop the connection in
+    // that case, because without the proxy the node would never have connected or sent anything.
+    // ZooKeeper's election port is an exception. There, the server with the lower id always sends
+    // its name and then closes the connection immediately.
     if (socket.has_ended() && exit.service != Service::kZooKeeperElection) return;
 
     const auto note_session = [&](std::span<const std::byte> frame) {

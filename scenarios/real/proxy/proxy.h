@@ -25,9 +25,10 @@ inline constexpr std::array<std::string_view, 2> kFactsOfProxy = {model::Message
 /// Puts each real node behind a simulated process, so that all traffic of the nodes passes through
 /// the simulated network. relay.h describes how one connection is handled.
 ///
-/// Departs: When a node opens a connection, the attempt succeeds immediately. If the connection
-/// should have been refused, the node then gets a reset. If the attempt should have timed out, the
-/// node gets a reset after 10 s, which is Kafka's default timeout.
+/// Departs: When a node opens a connection, the attempt succeeds immediately. This is because the
+/// node really connects to the proxy. If the simulated network then refuses the connection, the
+/// node gets a reset. If the simulated attempt gets no response, the node gets a reset after 10 s,
+/// which is Kafka's default timeout.
 class Proxy {
 public:
     /// Listens on the real ports through which the nodes reach each other.
@@ -36,8 +37,9 @@ public:
     static sim::Result<std::unique_ptr<Proxy>, std::string> open(RealTimeLoop& loop,
                                                                  const Addresses& addresses);
 
-    /// Makes the process of `fiber` act as the proxy of a node until that process ends. Returns
-    /// immediately. A simulated port refuses connections while the node's real port is closed.
+    /// Makes the simulated process that owns `fiber` act as the proxy of `node`, until that process
+    /// ends. Returns immediately. A simulated port refuses connections while the node's real port
+    /// is closed.
     /// Requires: The node has not started yet, and each node has a host with the node's name.
     void serve(sim::Fiber& fiber, const std::string& node);
 

@@ -12,8 +12,8 @@ namespace assize::scenarios::real {
 namespace {
 
 constexpr std::size_t kBytesPerReceive = 64 * 1024;
-/// This limit is above all size limits of Kafka and ZooKeeper. It is also below any size that
-/// results from reading plain text as a size prefix.
+/// This limit is above all size limits of Kafka and ZooKeeper. If a peer sends plain text, its
+/// first four characters are read as a size. Any such size is above this limit.
 constexpr std::uint32_t kFrameSizeLimit = 256 * 1024 * 1024;
 
 }  // namespace

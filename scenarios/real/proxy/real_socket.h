@@ -41,9 +41,10 @@ public:
     /// Fails: The error is kEnd, kTimedOut or kReset.
     sim::Result<Bytes, sim::NetworkError> receive(sim::Fiber& fiber,
                                                   sim::Deadline deadline = sim::Deadline::never());
-    /// Returns the next frame, including its four-byte size prefix. Bytes that do not form a frame
-    /// are returned as receive() would return them. This applies to an incomplete frame at the end
-    /// of the stream, and to the rest of the stream once a size prefix is 256 MiB or more.
+    /// Returns the next frame, including its four-byte size prefix. In two cases, the function
+    /// returns unframed bytes, as receive() does. If the stream ends in the middle of a frame, it
+    /// returns the incomplete frame. If a size prefix is 256 MiB or more, it stops looking for
+    /// frames for the rest of the stream.
     sim::Result<Bytes, sim::NetworkError> receive_frame(
         sim::Fiber& fiber, sim::Deadline deadline = sim::Deadline::never());
 

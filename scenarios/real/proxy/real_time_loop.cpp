@@ -11,8 +11,8 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// If the next event is due this soon after a poll, the descriptors are not polled again. No
-/// timeout is that short.
+/// A poll of the descriptors stays valid for this long. An event that is due within this time runs
+/// without another poll. This is safe, because all timeouts are much longer.
 constexpr sim::Duration kPollIsFresh = sim::Duration::microseconds(100);
 /// The loop does not sleep for shorter times, because going to sleep and waking up takes longer.
 constexpr sim::Duration kShortestSleep = sim::Duration::microseconds(20);
@@ -58,8 +58,8 @@ void RealTimeLoop::poll_until(sim::Instant next) {
         left_out_ = left_out_ + lag;
         polled_at_ = next;
     }
-    // If the next event is overdue, virtual time does not advance here, so that the data is
-    // delivered before the event.
+    // Advance virtual time only if the next event is not due yet. If the event is already due, the
+    // fibers must first receive the data that has arrived, because the event may be a timeout.
     if (polled_at_ < next) simulation_.run_until(polled_at_);
 
     std::array<epoll_event, 64> events;

@@ -108,8 +108,8 @@ wire::ErrorCode first_error_in(std::span<const std::byte> frame, const wire::Req
 
 }  // namespace
 
-/// Whether a response is decoded to find its first error. Responses are never decoded for the
-/// security APIs, or for APIs that only describe or list things.
+/// Whether a response is decoded to find its first error. Decoding is skipped for the security
+/// APIs, and for APIs that only describe or list things.
 enum class ErrorOfResponse : bool { kSkipped, kRead };
 
 /// Describes the frames of one Kafka connection, so that events can be emitted for them. Both

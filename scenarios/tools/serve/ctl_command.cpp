@@ -31,8 +31,8 @@ struct CtlRequest {
 /// as TOML. Any other text becomes a plain string.
 sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     if (text.find_first_of("{[\"") != 0) return http::Json(text);
-    // Limit the depth, because writing a value is recursive. The session has a lower limit, so it
-    // rejects such a value anyway.
+    // Limit the nesting depth, because serializing a value is recursive. No valid request is
+    // affected, because the session rejects values that are nested even less deeply.
     const auto is_shallow = [](int depth, auto, const auto&) { return depth < 32; };
     if (http::Json::accept(text)) return http::Json::parse(text, is_shallow);
     try {

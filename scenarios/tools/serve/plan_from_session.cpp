@@ -126,7 +126,8 @@ bool is_client_target(const Target& target) {
            !target.starts_with("controller") && !target.starts_with("zookeeper");
 }
 
-/// Changes a fault that targets one client to target all clients, as the fault did in the session.
+/// Replaces each client among the targets of a fault with "clients". In the session, the fault also
+/// affected all clients.
 template <class Action>
 void aim_at_all_clients(Action& action) {
     [[maybe_unused]] const auto widen = [](std::vector<Target>& targets) {

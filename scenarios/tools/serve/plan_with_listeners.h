@@ -18,8 +18,8 @@ Plan without_workload(Plan plan);
 /// address in `header`, and has the same security as the listener of the simulated clients.
 ///
 /// A broker that already defines EXTERNAL in its own settings keeps that listener. If the
-/// cluster-wide settings define EXTERNAL, the simulated clients need that listener, so the new
-/// listener is named SERVED.
+/// cluster-wide settings already define EXTERNAL as a secure listener, the simulated clients use
+/// that listener. The new listener is then named SERVED.
 /// Fails: the header or the new listeners do not fit the cluster.
 sim::Result<Plan, std::string> with_listeners(Plan plan, const SessionHeader& header);
 

@@ -28,8 +28,8 @@ namespace {
 
 /// A warning is printed if the command has sent no request after this much real time.
 constexpr sim::Duration kSilenceOfCommand = sim::Duration::seconds(30);
-/// The application has as long as its timeout to stop, but no longer than this limit. The limit is
-/// the default grace period of Kubernetes.
+/// After SIGTERM, the application normally has as long as its configured timeout to exit. This
+/// constant is the upper limit for that time, and equals the default of Kubernetes.
 constexpr sim::Duration kLongestGrace = sim::Duration::seconds(30);
 
 std::string_view words_of_end(model::AppEnd end) {
@@ -240,7 +240,7 @@ bool SessionFrontend::is_command_over(sim::Duration elapsed) {
 
 void SessionFrontend::note_interruption() {
     was_interrupted_ = InterruptGuard::is_interrupt_requested();
-    // A command that a limit or a signal has stopped must not look like a success.
+    // If a limit or a signal has stopped the command, the exit code must not indicate success.
     const auto code = LimitGuard::is_at_limit() ? ExitCode::kUndecided
                       : was_interrupted_        ? ExitCode::kInterrupted
                                                 : ExitCode::kHeld;

@@ -206,8 +206,8 @@ void SessionLoop::amend(RunResult& result) {
     requests_ += clients_->requests();
     const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
     const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
-    // An unused cluster before, between or after the tests of a session was not meant to test
-    // anything, so ignore its expectations.
+    // A test suite resets the cluster around each test, which leaves some clusters unused. Such a
+    // cluster was not meant to test anything, so ignore its expectations.
     if (!is_of_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
         std::erase_if(result.errors,
                       [](auto& each) { return each.kind == RunError::Kind::kIdleFault; });
@@ -243,8 +243,8 @@ void SessionLoop::expect_as_test_states(checkers::Verdict& verdict) {
     verdict.expectations.push_back({about->name, plan.expect[about->name]});
 }
 
-/// Rewords the report to say that the test, and not the scenario, is the source of an expectation
-/// that expect_as_test_states() has added.
+/// The report normally says "the scenario expects". If expect_as_test_states() has added the
+/// expectation, this function rewords the report to name the test instead.
 std::string SessionLoop::page_for_test(std::string page) const {
     constexpr std::string_view kOfScenario = "the scenario expects";
     if (plan_text_ == to_toml(plan_)) return page;
@@ -257,8 +257,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
                                                     StepTimer& phases) {
     RunResult& result = live_run.result;
     if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
-        // Remove the notes that say that the keystore settings have no effect. Unlike a pure
-        // simulation, this session has used the stores.
+        // A pure simulation adds notes that the keystore settings have no effect. Remove these
+        // notes, because this session has used the keystores for real TLS.
         const std::string_view unread =
             *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
         std::erase_if(result.notes,

@@ -10,10 +10,11 @@ namespace assize::scenarios {
 /// Returns true if `plan_path` is the plan.toml of a run with real clients.
 bool has_session(const std::string& plan_path);
 
-/// Returns the error for using a recorded session with a command that changes the plan. A session
-/// cannot be replayed with a changed plan.
+/// Returns the error that is shown when a command would change the plan of a recorded session. A
+/// session cannot be replayed with a changed plan.
 LoadError needs_standalone_plan(const std::string& plan_path);
-/// Returns the error for using a plan that has [app] with a command that cannot run applications.
+/// Returns the error that is shown when a plan has an [app] table, but the command cannot run
+/// applications.
 LoadError needs_command(const std::string& path);
 
 /// Replays the session that is stored next to the plan. If `as_plan` is not empty, also writes a

@@ -49,7 +49,7 @@ struct ProbeState {
         State state = State::kIdle;
         std::int64_t producer_id = -1;
     };
-    /// The host and the unfinished offset commits of a process.
+    /// The host of a process, and the offset commits that the process has not finished.
     struct Process {
         std::optional<sim::HostId> host = std::nullopt;
         std::optional<sim::NameId> group = std::nullopt;

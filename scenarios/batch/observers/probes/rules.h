@@ -9,7 +9,8 @@
 
 namespace assize::scenarios::probes {
 
-/// The definition of a probe. It is a condition on one kind of event and on the earlier state.
+/// The definition of a probe. A run reaches the probe when an event of the given kind meets a
+/// condition. The condition can also use the state from earlier events.
 struct Rule {
     std::string_view name;
     std::string_view meaning;

@@ -35,7 +35,8 @@ std::string target_of(const DeliveryPlan& delivery) {
     return delivery.to ? *delivery.to : *delivery.group + " " + *delivery.from;
 }
 
-/// Adds to `topics` each topic for which the producer has records that it never started to send.
+/// Finds the records that the producer's plan contains, but that the producer never started to
+/// send. Adds their topics to `topics`.
 void add_partly_fed(const ProducerPlan& producer, const checkers::state::Sends& sends,
                     std::set<std::string>& topics) {
     using checkers::state::kNoNumber;
@@ -174,7 +175,8 @@ std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
     const auto index = sim::parse_number<std::int32_t>(take_last_word(rest)).value_or(-1);
     const std::string_view topic = take_last_word(rest);
     const auto is_control = [](unsigned char each) { return each < ' ' || each == 0x7f; };
-    // The last condition detects a line that a crash cut short and that the next line continues.
+    // A crash can leave half a line in the file, and the next line is then appended to that half.
+    // The last condition detects such a joined line.
     if (offset < 0 || offset == INT64_MAX || index < 0 ||
         !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
         std::ranges::any_of(rest, is_control) || rest.find("processed ") != rest.npos)

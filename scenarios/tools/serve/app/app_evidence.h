@@ -69,8 +69,9 @@ private:
     checkers::app::AppHistory history_;
     checkers::Router router_;
     std::vector<RunError> errors_;
-    /// The distinct results of each delivery. For an output topic, the key is the topic and the
-    /// results are record identities. For reported lines, the key is "GROUP TOPIC".
+    /// The distinct results that the application has produced, for each delivery guarantee. If the
+    /// results are records in an output topic, the key is the topic, and the value holds the
+    /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".
     std::map<std::string, checkers::state::Names> results_;
 };
 

@@ -40,15 +40,15 @@ public:
     /// Starts and signals the real processes, so that they match the simulated processes. Called
     /// before the clients receive any output of the simulation.
     void follow(const Application& app);
-    /// Returns an input for each process that has exited since the last call. Kills a process that
-    /// has ignored SIGTERM for `grace`.
+    /// Kills each process that has ignored SIGTERM for longer than `grace`. Then returns an input
+    /// for each process that has exited since the last call.
     std::vector<Input> take_exits(const Application& app, sim::Duration grace);
     /// Returns the number of the copy that opened the connection, or 0 if no copy opened it.
     std::uint8_t copy_at(int descriptor) const;
 
-    /// last_error() returns the last exit with an error that we did not cause with a signal.
-    /// Application::end() tells whether that exit ended the test. forced_stop() returns a failure
-    /// if a process had to be stopped with SIGKILL at the end.
+    /// last_error() returns the last exit with an error. An exit does not count if we caused it
+    /// with a signal. Application::end() tells whether that exit ended the test. forced_stop()
+    /// returns a failure if a process had to be stopped with SIGKILL at the end.
     const std::optional<CommandFailure>& last_error() const { return last_error_; }
     const std::optional<CommandFailure>& forced_stop() const { return forced_stop_; }
 

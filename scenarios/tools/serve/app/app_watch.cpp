@@ -17,8 +17,8 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr sim::Duration kBetweenLooks = sim::Duration::milliseconds(50);
-/// The minimum time without output before the application counts as finished. The time is longer
-/// without commits, because records may still be waiting in a client's buffer.
+/// The minimum time without output before the application counts as finished. We wait longer if
+/// some input has no commits, because records may still be waiting in a client's buffer.
 constexpr sim::Duration kQuietAfterCommits = sim::Duration::seconds(1);
 constexpr sim::Duration kQuietWithoutCommits = sim::Duration::seconds(5);
 
@@ -29,8 +29,8 @@ struct AppPosition {
     bool has_committed = true;  // True if its groups have committed everything that they read.
     /// The partitions that have unfinished work, keyed by a description of that work.
     std::map<std::string_view, std::vector<std::string>> lacks;
-    /// The number of offsets in each input topic that no group reads. This is an upper bound for
-    /// the number of records in the topic.
+    /// The input topics that the application reads without a group. The value is the topic's number
+    /// of offsets, which is an upper bound for its number of records.
     std::map<std::string, std::int64_t> ungrouped;
 };
 
@@ -88,9 +88,9 @@ void add_partition(AppPosition& position, const RealClients& clients,
     }
 }
 
-/// Returns the application's position in its input topics. A topic is an input if one of the
-/// application's groups reads it, or if a producer of the scenario writes it and the application
-/// reads it.
+/// Returns the application's position in its input topics. Each topic that a group of the
+/// application reads is an input. A topic that the application reads without a group is an input
+/// only if a producer of the scenario writes to it.
 AppPosition position_of_app(const RealClients& clients, const monitor::ClusterStatus& status) {
     const Plan& plan = clients.world().plan();
     AppPosition position;
@@ -112,9 +112,10 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
     return position;
 }
 
-/// Returns true if more results are expected from the application. This is the case if a delivery
-/// that allows no loss has fewer results than inputs, and no group commit shows that the
-/// application has finished these inputs.
+/// Returns true if more results are expected from the application. For each delivery guarantee that
+/// allows no loss, the function compares the number of results with the number of inputs. It does
+/// not count inputs that a group reads, because the group's commits already show whether they are
+/// finished.
 bool owes_results(const RealClients& clients, const AppPosition& position) {
     const auto inputs_of = [&](const DeliveryPlan& each) -> std::int64_t {
         if (each.guarantee == DeliveryGuarantee::kAtMostOnce) return 0;
@@ -220,8 +221,8 @@ void AppWatch::note_outputs(bool is_disturbed) {
         busy_at_ = now;
         output_at_ = now;
     }
-    // The wait for the first output also counts as a pause, because that output can take as long as
-    // any later output.
+    // Also measure the wait for the first output as a pause. The time that the first output takes
+    // shows how long a later output can take.
     if (outputs == 0 && !output_at_) output_at_ = now;
     if (is_disturbed) output_at_.reset();
 }

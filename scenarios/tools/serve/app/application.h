@@ -41,7 +41,8 @@ struct AppCopy final : Workload {
 };
 
 /// Owns and supervises the simulated copies of the application. Like a service manager, it restarts
-/// a copy that exits with an error. It does so only after the first fault has started.
+/// a copy that exits with an error. Before the first fault has started, it does not restart any
+/// copy.
 class Application final : private sim::TraceSubscriber {
 public:
     /// Adds the copies to the world, and starts them.

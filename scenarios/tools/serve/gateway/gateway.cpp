@@ -32,8 +32,8 @@ model::rpc::Message message_of(const model::wire::RequestHeader& header, model::
             .bytes = bytes};
 }
 
-/// Converts a failure of real TLS to a login failure for which the reports suggest a fix. Returns
-/// std::nullopt for any other reason.
+/// Converts a failure of real TLS to the matching LoginFailure, so that the reports can suggest a
+/// fix. Returns std::nullopt for any other reason.
 std::optional<model::LoginFailure> login_failure_of(DropReason reason) {
     using enum model::LoginFailure;
     switch (reason) {

@@ -25,8 +25,9 @@ struct ServedListener {
     std::optional<model::BrokerId> broker;  // Empty for a ZooKeeper server.
     sim::Address address;
     std::size_t request_bytes_max;  // socket.request.max.bytes, or jute.maxbuffer for ZooKeeper.
-    /// The certificate issuers that the simulated broker trusts. They take the place of the issuers
-    /// of the real certificates. Empty if the listener does not use TLS.
+    /// The certificate issuers that the simulated broker trusts. Real TLS has already verified a
+    /// client's certificate, so the gateway gives the certificate the first of these issuers. Empty
+    /// if the listener does not use TLS.
     std::optional<std::vector<std::string>> tls_issuers = std::nullopt;
     bool listens = true;
 };
@@ -92,8 +93,8 @@ private:
         std::deque<std::shared_ptr<Request>> unsent;
         /// The requests that still need a response, including unsent requests.
         std::deque<std::shared_ptr<Request>> unanswered;
-        /// The request that was sent last. It may be missing from `unanswered`, because it may need
-        /// no response or the client may be gone.
+        /// The request that was sent last. It is not in `unanswered` if it needs no response, or if
+        /// the client has disconnected.
         std::shared_ptr<Request> last_sent;
         std::optional<sim::Address> source;  // The local address of the simulated connection.
         Backlog backlog;

@@ -9,9 +9,9 @@ namespace assize::scenarios::serve {
 
 /// The source of a session's inputs, which is either real sockets or a recording.
 ///
-/// Two rules make a replay exact. First, an input at time t is applied after all events at time t,
-/// in a call of run_until() whose `limit` is later than t. Second, the simulation never runs
-/// between two inputs that have the same time.
+/// Two rules make a replay exact. First, an input at time t is applied after all events at time t.
+/// The call of run_until() that applies the input must have a `limit` later than t. Second, inputs
+/// with the same time are applied together, without running the simulation in between.
 class InputSource {
 public:
     virtual ~InputSource() = default;

@@ -82,7 +82,8 @@ void RealClients::run_until(sim::Instant limit) {
     // after them.
     world_->simulation().run_for(sim::Duration::zero());
     source_.run_until(*gateway_, limit);
-    // Do the remaining work only at `limit`, because a replay never returns before `limit`.
+    // A live source can return before `limit`, but a replay never does. Do the remaining work only
+    // at `limit`, so that it happens at the same times in both cases.
     if (world_->simulation().now() < limit) return;
     ended_ = limit;
     note_topics();
@@ -112,7 +113,8 @@ bool RealClients::has_fed_all() const {
 
 // --- Faults.
 
-/// Executes a command. An invalid command is ignored, but a live session never records one.
+/// Executes a command. An invalid command is ignored. It can only come from a damaged recording,
+/// because a live session records only valid commands.
 void RealClients::obey(const Input& command) {
     if (command.kind == Input::Kind::kStop) {
         using enum ClientProgress::Command;

@@ -35,18 +35,18 @@ struct Input {
         /// The user added a fault. `frame` is a [[fault]] as JSON. It contains no passwords and no
         /// random targets.
         kAddFault,
-        kEndFault,  // The user ended a fault. `socket` is the number of the fault, counted from 0.
+        kEndFault,  // The user ended a fault. `socket` is reused for its number, counted from 0.
         kHeal,
-        /// The clients are about to be stopped. `socket` is the time without progress after which a
-        /// client counts as stuck, in virtual milliseconds. `detail` is 1 if the user's command is
-        /// still running.
+        /// The clients are about to be stopped. The field `socket` is reused for a timeout in
+        /// virtual milliseconds. A client counts as stuck if it has made no progress for that long.
+        /// `detail` is 1 if the user's command is still running.
         kStop,
         kAppExit,  // A copy of the application exited. `detail` is its exit status.
-        /// The test of the application ended. `detail` is a model::AppEnd. `socket` is 1 if the
-        /// application completed its work.
+        /// The test of the application ended. `detail` is a model::AppEnd. The field `socket` is
+        /// reused as a flag, which is 1 if the application completed its work.
         kAppEnd,
-        /// The report file changed. `detail` is a ReportNews. `frame` contains the new lines, and
-        /// `socket` is the number of the first new line.
+        /// The report file changed. `detail` is a ReportNews. `frame` contains the new lines. The
+        /// field `socket` is reused for the number of the first new line.
         kReport,
     };
     Kind kind;

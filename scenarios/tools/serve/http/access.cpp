@@ -36,8 +36,9 @@ bool Access::has_token(const Request& request) const {
 }
 
 std::optional<Reply> Access::refusal_of_site(const Request& request) const {
-    // Another site can make its host name resolve to this machine (DNS rebinding). Therefore accept
-    // only our own host names and IP addresses, which another site cannot control.
+    // Another site can make its host name resolve to this machine (DNS rebinding). Therefore the
+    // Host header must be one of our own host names, or an IP address. Another site cannot control
+    // either of these.
     const std::string name = lowered(name_in_host(request.host));
     const serve::AddressKind kind = serve::kind_of_address(name);
     const bool is_own_address =

@@ -68,8 +68,8 @@ std::string EventStream::collect() {
         return was_reset || !events.empty() || !verdict.empty();
     };
     has_ended_ = !api_.mailbox.run(look, is_abandoned_);
-    // Send "end" only if the session has ended, because a reader that only lost its connection may
-    // reconnect.
+    // The stream also ends if the reader has lost its connection. Do not send "end" in that case,
+    // because the session continues and the reader may reconnect.
     if (has_ended_) return api_.mailbox.is_closed() ? event_text("end", "{}") : "";
 
     std::string text =

@@ -32,9 +32,10 @@ constexpr sim::Duration kIdleTimeMax = sim::Duration::seconds(60);
 constexpr sim::Duration kTransferTimeMax = sim::Duration::seconds(10);
 constexpr sim::Duration kLingerTime = sim::Duration::seconds(1);
 
-/// Renames the headers that would make cpp-httplib do an unbounded amount of work, so that the
-/// library ignores them. These headers can cause a recursive regular expression match, many copies
-/// of a response, compression, decompression or the parsing of forms.
+/// Renames some request headers, so that cpp-httplib ignores them. A client could otherwise use
+/// them to make the library do an unbounded amount of work. These headers can cause a recursive
+/// regular expression match, many copies of a response, compression, decompression or the parsing
+/// of forms.
 void hide_costly_headers(std::string& text, std::size_t head_size) {
     for (std::size_t end = text.find('\n'); end < head_size; end = text.find('\n', end + 1)) {
         for (const std::string_view name :
@@ -287,8 +288,8 @@ public:
     }
 
 private:
-    /// Called when the headers have been read. Responds to every request except an allowed POST,
-    /// because the library must read the body of a POST first.
+    /// Called when the headers have been read. Responds immediately, unless the request is an
+    /// allowed POST. Such a POST is handled later, after the library has read its body.
     HandlerResponse on_head(const httplib::Request& in, httplib::Response& out) const {
         const Request request = request_of(in);
         const auto length =
@@ -374,8 +375,8 @@ private:
 };
 
 Server::Server(serve::ListeningPort port, Access access, Api api) {
-    // Restore the SIGPIPE handler afterwards. The library ignores SIGPIPE for the whole process,
-    // and COMMAND would inherit that setting.
+    // Restore the SIGPIPE handler afterwards. The library disables SIGPIPE for the whole process,
+    // and the user's command would inherit that setting.
     struct sigaction before = {};
     sigaction(SIGPIPE, nullptr, &before);
     threads_ = std::make_unique<Threads>(std::move(port), std::move(access), std::move(api));

@@ -15,7 +15,7 @@
 namespace assize::scenarios::serve {
 
 /// Whether a connection may start with a word such as ZooKeeper's `ruok`, instead of a frame size.
-/// If it does, all bytes received so far count as one frame.
+/// If a connection starts with such a word, all bytes received so far count as one frame.
 enum class Words : bool { kRefused, kAccepted };
 
 /// The socket of a real client, with its buffers. No method blocks. Memory use grows with the bytes
@@ -51,8 +51,8 @@ public:
     bool has_tls_record() const { return next_size() >> 16 == 0x1603; }
     bool has_half_frame() const { return unread() > 0 && !has_frame(); }
     bool has_unsent() const { return !out_.empty(); }
-    /// These methods return true once any byte has arrived, and once any frame was taken,
-    /// respectively.
+    /// has_received_bytes() returns true once any byte has arrived. has_received_frame() returns
+    /// true once take_frame() has returned a frame.
     bool has_received_bytes() const { return has_received_bytes_; }
     bool has_received_frame() const { return has_received_frame_; }
     /// True if the client has closed or reset the connection.

@@ -32,7 +32,7 @@ public:
     /// A function that adds to a verdict the results that the checkers cannot see.
     using Complete = std::function<void(checkers::Verdict&)>;
 
-    /// A cached verdict is recomputed after kPauseFactor times the time that it took to compute.
+    /// If computing a verdict took time t, the verdict stays cached for kPauseFactor * t.
     static constexpr std::int64_t kPauseFactor = 30;
     /// Above this number of acknowledged and delivered records, Freshness::kRecent updates only
     /// losses and invariants, so that it never blocks the simulation for long.
@@ -45,7 +45,7 @@ public:
 
     /// Forgets the previous run, and starts to follow the run that has this trace.
     void attach(const sim::Trace& trace, reports::OutlineRecorder& outline);
-    /// Attaches the remaining state of the run whose trace was attached.
+    /// Attaches the run itself. Call this after the overload above.
     void attach(RunSoFar& run) { run_ = &run; }
 
     std::string verdict(Freshness freshness);

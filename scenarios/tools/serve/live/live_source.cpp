@@ -104,15 +104,17 @@ void LiveSource::set_pace(ClockPace pace) {
     limited_at_ = 0_ns;
 }
 
-/// Moves origin_ so that the simulation never has more than kLagMax to catch up in one step. The
-/// time that is lost this way is regained later, by running at twice the speed.
+/// Limits how much the simulation must catch up in one step. If the lag is more than kLagMax, this
+/// function sets the target time back by moving origin_. Later calls move origin_ forward again, so
+/// the simulation regains the time by running at twice the speed.
 void LiveSource::limit_lag(sim::Instant now) {
     const auto elapsed = sim::Duration::nanoseconds(clock_.elapsed_ns());
     const sim::Duration since = elapsed - std::exchange(limited_at_, elapsed);
     const sim::Duration excess = due() - now - scaled_by(kLagMax, pace_.speed);
     const sim::Duration lost = std::max(excess, 0_ns - std::min(since, behind_));
     origin_ = origin_ - lost;
-    // At other speeds, the simulated date differs from the real date anyway.
+    // Track the lost time only at speed 1. At other speeds, the simulated date differs from the
+    // real date anyway, so the time does not need to be regained.
     if (pace_.speed != 1) return;
     behind_ = behind_ + lost;
     behind_most_ = std::max(behind_most_, behind_);

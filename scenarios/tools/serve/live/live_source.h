@@ -39,8 +39,8 @@ struct LiveSourceOptions {
     /// Called each time the simulation has run, before the clients receive its outputs.
     std::function<void()> on_turn;
     std::function<std::uint8_t(int)> copy_at;  // See Sockets.
-    /// Returns the changes of the report file. Called with false before the requests of each turn,
-    /// and with true at the end of the session.
+    /// Returns the changes of the report file. The argument is normally false, and the call
+    /// precedes the requests of each turn. The argument is true at the end of the session.
     std::function<std::vector<Input>(bool)> take_report;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;

@@ -20,7 +20,8 @@ namespace {
 namespace security = model::security;
 namespace wire = model::wire;
 
-/// Replaces an unknown secret. This text is not a stand-in, so it matches no password of any plan.
+/// Replaces an unknown secret. This text differs from the placeholders (stand-ins) of all known
+/// passwords, so a login with it fails.
 constexpr std::string_view kUnknownSecret = "[unknown]";
 /// A SCRAM message is searched only for passwords of at least this length, because its random nonce
 /// can contain a shorter password by chance.
@@ -166,8 +167,9 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     }
     if (safe) return *safe;
     wire::RequestHeader rest = *header;
-    // A misplaced token can be mistaken for a header, but not for a header with a known API
-    // version. So if the version is unknown, remove the other fields of the header.
+    // A client may send a SASL token where a request is expected. We would then parse the secret as
+    // a request header, but its API version would be unknown. So if the version is unknown, remove
+    // the other fields of the header.
     if (!is_known(key, header->api_version)) rest = {key, header->api_version, 0, std::nullopt};
     wire::Writer writer(encoded_size(rest));
     encode(rest, writer);

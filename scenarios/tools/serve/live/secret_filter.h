@@ -30,8 +30,8 @@ public:
 
     /// The SCRAM mechanism, salt and iteration count.
     using Salting = std::tuple<model::security::Mechanism, std::string, std::int32_t>;
-    /// Returns a table that maps the real SaltedPassword of each known password to the password's
-    /// stand-in (see SecretFilter).
+    /// Returns a table with one entry for each known password. The key is the real SaltedPassword,
+    /// and the value is the password's stand-in (see SecretFilter).
     /// Requires: Kafka allows the iteration count.
     Secrets::Table& salted(const Salting& salting);
 
@@ -45,13 +45,15 @@ private:
 /// uses a public placeholder, called a stand-in, for each password. The filter translates a request
 /// before it is recorded, and a response after it has left the simulation.
 ///
-/// The filter does not decide whether a login succeeds. It replaces a known password, or a proof of
-/// it, with the stand-in or a proof of the stand-in. It replaces any other password with a value
-/// that no user has. The simulated broker then checks the result.
+/// The filter does not decide whether a login succeeds. It replaces a known password with its
+/// stand-in. For SCRAM, it replaces a proof of a known password with a proof of the stand-in. It
+/// replaces any other password with a value that no user has. The simulated broker then checks the
+/// result.
 ///
-/// Because stand-ins are public, every frame that a broker could read as a SASL token must be
-/// translated. Therefore only three APIs pass before the login, and after a SASL frame the next
-/// frame waits for the response.
+/// Stand-ins are public, so a client could log in by getting a stand-in past the filter. The filter
+/// must therefore translate every frame that a broker could read as a SASL token. Before the login,
+/// it passes only ApiVersions, SaslHandshake and SaslAuthenticate. After a SASL request, it holds
+/// back the next frame until the broker has responded.
 class SecretFilter {
 public:
     enum class Login : bool { kNone, kRequired };
@@ -59,8 +61,9 @@ public:
     SecretFilter(SessionSecrets& secrets, Login login)
         : secrets_(secrets), needs_login_(login == Login::kRequired) {}
 
-    /// Returns the translated frame, which is safe to record. If the frame may contain a secret and
-    /// the broker will reject it by closing the connection, at most its header is kept.
+    /// Returns the translated frame, which is safe to record. Some frames may contain a secret but
+    /// cannot be translated. The broker would reject such a frame by closing the connection, so the
+    /// filter keeps at most the header.
     /// Requires: waits() is false.
     model::wire::Bytes on_request(const model::wire::Bytes& frame);
     /// Returns the translated frame to send to the client.
@@ -88,7 +91,8 @@ private:
         std::string server_first = {};
         std::string real_signature = {};
     };
-    /// The requested login, until the broker has responded to the SaslHandshake.
+    /// The login that the client has requested with a SaslHandshake. It is kept here until the
+    /// broker responds.
     std::optional<Dialogue> offered_;
     std::optional<Dialogue> dialogue_;
 };

@@ -129,8 +129,8 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         if (is_locked && settings.contains(opener)) blamed = opener;
         return sim::Failure(blamed + ": " + store.error());
     }
-    // OpenSSL opens the key in a PKCS#12 file with the password of the store, so a different key
-    // password must be wrong.
+    // OpenSSL has opened the key in the PKCS#12 file with the password of the store. So if
+    // ssl.key.password is a different password, it must be wrong.
     if (const std::string own = secret("ssl.key.password");
         has_key && !own.empty() && own != password) {
         return sim::Failure("ssl.key.password: it does not open the key in " + origin +

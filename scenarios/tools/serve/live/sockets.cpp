@@ -99,7 +99,7 @@ void Sockets::accept(std::uint8_t port, const Gateway& gateway) {
                 {.kind = Input::Kind::kOpen, .socket = last_id_, .detail = port, .copy = copy});
         if (clients_.size() <= clients_max_) continue;
         // Drop the oldest connection that has not sent a request or has not logged in. The search
-        // always succeeds, because the new connection is such a connection.
+        // always succeeds, because the new connection has not sent a request yet.
         const auto silent = std::ranges::find_if(clients_, [](const auto& each) {
             return !each.second.socket.has_received_frame() || each.second.needs_login();
         });

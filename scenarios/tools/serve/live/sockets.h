@@ -51,8 +51,8 @@ public:
     void wait(const Gateway& gateway, int other, sim::Duration timeout);
     /// Returns the inputs since the last call.
     std::vector<Input> take_inputs() { return std::exchange(inputs_, {}); }
-    /// Sends the gateway's outputs to the clients. Also makes each real port listen exactly while
-    /// its simulated port listens.
+    /// Sends the gateway's outputs to the clients. Also opens or closes each real port, so that it
+    /// listens only while the matching simulated port listens.
     void deliver(Gateway& gateway);
     /// Closes all connections, and forgets their inputs.
     void close_all() {

@@ -223,8 +223,9 @@ void ClientActivity::on_event(const sim::Event& event) {
         if (over->reason != model::AppEnd::kNoProgress && over->reason != model::AppEnd::kIdle) {
             return;
         }
-        // The application's timeout has expired. Use half of the stalled time as the threshold,
-        // because the work that explains the stall may have started after the last progress.
+        // The application's timeout has expired. Unfinished work now counts as stuck if it is older
+        // than half of the time without progress. The full time would be too strict, because the
+        // stuck work may have started after the last progress.
         progress_.stop(now.at, progress_.stalled_for(now.at) / 2, ClientProgress::Command::kRuns);
     } else {
         reading_.on_event(event, trace_);

@@ -14,8 +14,8 @@ constexpr std::size_t kClientNameBytesMax = 24;
 /// The length of the suffix that is kept. It fits "Thread-1-producer" in Kafka Streams ids.
 constexpr std::size_t kClientNameEndBytes = 17;
 
-/// Converts a client id to a name that is safe to print, and that reports cannot mistake for the
-/// name of a node or a helper process.
+/// Converts a client id to a name that is safe to print. The name never looks like the name of a
+/// node or a helper process, because that would confuse the reports.
 std::string process_name_of(std::string_view client_id) {
     std::string name(client_id);
     for (char& c : name) {

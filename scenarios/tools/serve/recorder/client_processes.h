@@ -26,8 +26,8 @@ public:
 
     /// Returns the first process of a client id.
     sim::Incarnation of(std::string_view client_id) { return nth(client(client_id), 0); }
-    /// These methods return a process for the client id that has no producer yet, or no consumer
-    /// yet, respectively.
+    /// add_producer() returns a process of this client id that has no producer yet. add_consumer()
+    /// does the same for a consumer.
     sim::Incarnation add_producer(std::string_view client_id);
     sim::Incarnation add_consumer(std::string_view client_id);
     /// Returns the client id of one of these processes.

@@ -15,9 +15,9 @@
 namespace assize::scenarios::serve {
 
 /// Represents all real consumers that have the same client id and isolation level. The records in a
-/// Fetch response count as delivered, except for the records that a correct client drops. A fetch
-/// that does not continue the previous fetch counts as a new assignment, because the protocol does
-/// not show whether the jump was a seek or a mistake.
+/// Fetch response count as delivered, except for the records that a correct client drops. If a
+/// fetch does not continue where the previous fetch ended, it counts as a new assignment. The
+/// protocol does not show whether such a jump was a seek or a mistake.
 class ObservedConsumer {
 public:
     /// Requires: `names` and `topics` outlive this object.
@@ -25,8 +25,8 @@ public:
                      const RecordNames& names, const TopicNames& topics)
         : incarnation_(incarnation), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
-    /// Records a fetch. Returns an empty range for each offset in the request, followed by the
-    /// ranges that the response covers.
+    /// Records a fetch, and returns a list of offset ranges. The list starts with an empty range at
+    /// each requested offset. The ranges that the response covers follow.
     std::vector<FetchedRange> on_fetched(model::BrokerId broker,
                                          const model::wire::FetchRequest& request,
                                          const model::wire::FetchResponse& response);

@@ -22,10 +22,11 @@ namespace assize::scenarios::serve {
 /// Tracks the transactions of one real producer. A transaction starts with its first record, and
 /// ends with a successful EndTxn. After an error, its outcome stays unknown.
 ///
-/// With KIP-890, the Produce request itself opens the transaction. If all batches have failed, the
-/// client can therefore abort without any request, and start the next transaction in the same
-/// epoch. We cannot see this abort, so both transactions get the same number. The sends of the
-/// first transaction are called "abandoned", unless the client sends them again.
+/// With KIP-890, the Produce request itself opens the transaction. Suppose that all batches of a
+/// transaction fail. The client can then abort without sending any request, and start a second
+/// transaction in the same producer epoch. We cannot see this abort, so both transactions get the
+/// same number. The sends of the first transaction are called "abandoned", unless the client sends
+/// them again.
 class ObservedTransactions {
 public:
     ObservedTransactions(sim::Incarnation incarnation, std::string id)
@@ -110,9 +111,10 @@ public:
 
     /// Records an attempt to send `bytes`, which is a valid batch that contains `records`.
     ///
-    /// This method may modify `bytes`, because the checkers identify batches by their checksums. If
-    /// a batch has no producer id and equals a batch of other sends, a unique number is written
-    /// into its base sequence. Kafka ignores that field in such a batch.
+    /// This method may modify `bytes`. The checkers identify batches by their checksums, but two
+    /// different batches without a producer id can have identical bytes. In that case, this method
+    /// writes a unique number into the base sequence of the later batch. Kafka ignores that field
+    /// if there is no producer id.
     const ObservedBatch& on_sent(const model::TopicPartition& partition, model::BrokerId broker,
                                  std::span<std::byte> bytes, const SentRecords& records);
     void on_acknowledged(const ObservedBatch& batch, std::optional<model::Offset> base);
@@ -142,8 +144,9 @@ public:
 
 private:
     ObservedBatch& store(ObservedBatch batch, std::span<std::byte> bytes);
-    /// Selects the sends of a batch for which `is_wanted(number)` is true, and calls `visit` for
-    /// each SendRuns::Run of them. Long runs are split to fit into the trace.
+    /// Selects the sends of a batch for which `is_wanted(number)` is true. Groups these sends into
+    /// runs of consecutive numbers, and calls `visit` for each run. Long runs are split to fit into
+    /// the trace.
     template <class Wanted, class Visit>
     static void for_each_run(const ObservedBatch& batch, Wanted is_wanted, Visit visit);
     void invoke(SendRuns::Run run, const ObservedBatch& batch,

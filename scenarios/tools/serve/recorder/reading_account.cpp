@@ -80,8 +80,9 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
         group->members.erase(std::string(left->member));
     } else if (const auto* commit = of_real(event.as<model::OffsetCommitted>())) {
         const std::string partition(commit->partition);
-        // A commit without a member id comes from a tool, unless the group uses only manual
-        // assignment.
+        // A commit without a member id normally comes from an admin tool. But if the group has
+        // never had a member, its consumers use manual assignment, and their commits have no member
+        // id either.
         const bool is_own = commit->member.empty() ? group->summary.members_most == 0 &&
                                                          !readers_of(*group, partition).empty()
                                                    : group->members.contains(commit->member);
@@ -145,9 +146,10 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
     offsets = not_fetched(group, partition, offsets).without(partitions_[partition].no_records);
     for (const auto& [begin, end] : offsets.ranges()) group.unfetched[partition].add(begin, end);
 
-    // Count the commits that a consumer makes outside the transactions that its copy writes. Two
-    // kinds of consumers are not part of these transactions, and are excluded: a reader of the
-    // transactions' output, and a Kafka Connect sink.
+    // If a copy of the application writes in transactions, it should also commit its offsets in
+    // these transactions. Count the commits that it makes outside of them. Do not count a consumer
+    // that reads the transactions' output, or a Kafka Connect sink, because neither takes part in
+    // the transactions.
     const Writes& writes = transactional_writes_[group.origin.copy];
     const bool is_beside = by == CommitBy::kConsumer && writes.last > group.advanced.at &&
                            !writes.partitions.contains(partition) &&
@@ -218,8 +220,9 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
     return all;
 }
 
-/// Returns the unfinished work of a group member. A partition without a fetch or a commit is
-/// skipped, because the member's position is unknown and may be the end of the log.
+/// Returns the unfinished work of a group member. A partition is skipped if it has neither a fetch
+/// nor a commit. The member's position in such a partition is unknown, and may be the end of the
+/// log.
 std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
                                                       const monitor::MemberStatus& member,
                                                       const monitor::ClusterView& view) const {

@@ -136,8 +136,8 @@ model::wire::Record RecordNames::labelled(const model::TopicPartition& partition
 }
 
 /// Finds the written batch that contains the record. Several leaders can write equal content at the
-/// same offset. In that case, we prefer a batch with a matching timestamp (unless the broker
-/// replaced the timestamp), and then the batch of the latest leader.
+/// same offset. In that case, we prefer a batch with a matching timestamp, unless the broker
+/// replaced the timestamp. If several batches remain, we choose the batch of the latest leader.
 const RecordNames::Copy* RecordNames::copy_of(const std::string& partition,
                                               const model::wire::Record& record) const {
     const auto known = partitions_.find(partition);

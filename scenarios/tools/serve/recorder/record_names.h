@@ -86,7 +86,8 @@ struct ObservedBatch {
 /// Maps each record in a log to the send that wrote it. Real records can be equal, so the content
 /// alone is not enough. Instead, we look up the batch that a leader wrote at the record's offset,
 /// and then verify the content.
-/// Memory use is one entry for each batch, plus one entry for each time that a leader wrote it.
+/// The class stores one entry for each batch, and another entry each time a leader writes the
+/// batch.
 class RecordNames {
 public:
     Fingerprints& fingerprints() { return fingerprints_; }
@@ -128,7 +129,7 @@ private:
     bool keeps_other_records_ = false;
     std::deque<ObservedBatch> batches_;
     std::map<std::string, Partition> partitions_;
-    /// Maps each topic id to its position in the order of the topics' first appends.
+    /// Maps each topic id to a number. Topics are numbered in the order of their first append.
     std::map<std::string, std::size_t> topics_;
 };
 

@@ -104,8 +104,8 @@ private:
     BatchObserver on_batch_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;
-    /// The key is the producer id, the client name with its application copy, and acks. The name is
-    /// empty if there is a producer id.
+    /// The key has three parts: the producer id, a name, and acks. The name consists of the
+    /// client's name and the number of its application copy. It is empty if there is a producer id.
     std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
     std::map<std::pair<std::string, bool>, ObservedConsumer*>
         consumer_of_;  // Keyed by name and isolation level.

@@ -19,8 +19,9 @@ namespace assize::scenarios::serve {
 /// stored.
 class RejectedRequests {
 public:
-    /// Records the rejection and returns true, if the rejection belongs to the request with this
-    /// header. A request that a fault has corrupted does not match its header.
+    /// Records the rejection if it is about an unsupported API or version, and if it names the API
+    /// and version in `header`. They can differ if a fault has corrupted the request. Returns true
+    /// if both conditions hold.
     bool on_refused(const model::wire::RequestHeader& header, const model::RequestRefused& refusal,
                     sim::EventId event);
     /// Forgets the client's rejections for this API, because the client has found a version that

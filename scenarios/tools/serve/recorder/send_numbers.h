@@ -15,10 +15,11 @@ namespace assize::scenarios::serve {
 /// Assigns a send number to each record of one real producer. A retried record gets the same number
 /// as its first attempt, even if the producer has moved the record to another batch.
 ///
-/// If the producer has a producer id, a retry is recognized by its epoch, sequence number and
-/// content. Without a producer id, or in a later epoch, a retry is recognized because it has the
-/// content and the timestamp of a record whose attempt failed. If in doubt, we treat a record as
-/// new. This can hide a duplicate, but it cannot hide a loss.
+/// If the producer has a producer id, a retry is recognized by its producer epoch, sequence number
+/// and content. That does not work without a producer id, or after the epoch has changed. A record
+/// then counts as a retry if it has the same content and timestamp as a record whose attempt
+/// failed. If in doubt, we treat a record as new. This can hide a duplicate, but it cannot hide a
+/// loss.
 class SendNumbers {
 public:
     /// Requires: `fingerprints` outlives this object.
@@ -29,13 +30,14 @@ public:
                 const std::optional<model::wire::ProducerStamp>& stamp);
     /// Called when an attempt to send a non-transactional batch has failed, so a retry may follow.
     void expect_again(const ObservedBatch& batch);
-    /// Frees sequence numbers for reuse. In each partition, it frees the last sequence numbers for
-    /// as long as `is_given_up` returns true for their sends.
+    /// Frees sequence numbers for reuse. In each partition, it starts at the highest sequence
+    /// number and works backwards. It stops at the first send for which `is_given_up` returns
+    /// false.
     void free_sequences(const std::function<bool(std::int64_t)>& is_given_up);
 
 private:
-    /// A range of consecutive sequence numbers whose send numbers and fingerprint indexes are also
-    /// consecutive.
+    /// A range of consecutive sequence numbers, each of which is called a slot. The send numbers of
+    /// the slots are also consecutive, and so are their fingerprint indexes.
     struct Slots {
         std::int64_t count;
         std::int64_t number;  // The send number of the first slot.
@@ -52,8 +54,8 @@ private:
     using Failed =
         std::map<std::pair<Fingerprint, std::int64_t>, std::optional<model::ProducerEpoch>>;
 
-    /// Returns the number of a failed send that has the same record and a number greater than
-    /// `after`. Returns a new number if there is no such send.
+    /// Looks for a failed send with the same record, among the sends with numbers greater than
+    /// `after`. Returns the number of that send, or a new number if there is no such send.
     std::int64_t by_content(Failed& failed, std::optional<model::ProducerEpoch> epoch,
                             std::uint64_t record, std::int64_t after);
     std::int64_t by_sequence(Failed& failed, Sequences& known, model::ProducerEpoch epoch,

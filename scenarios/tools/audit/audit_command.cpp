@@ -111,8 +111,8 @@ ExitCode audit_and_report(const audit::Deployment& deployment, const audit::Smal
                           const std::set<audit::Harm>& fail_on, const CommonOptions& common) {
     const InterruptGuard interrupt_guard;
     const audit::AuditResult before = result_before_runs(deployment, cluster);
-    // These files remain if the audit is killed. Writing them now also reveals an invalid path
-    // before the long simulation starts.
+    // Write the result files before the runs start. The files then exist even if the audit is
+    // killed, and an invalid path is reported before the long simulation.
     auto written = write_audit(before, options.folder, junit, fail_on);
     if (!written && !is_out_of_space(written.error()))
         return print_error(ExitCode::kCannotWrite, written.error());
@@ -166,9 +166,9 @@ std::optional<std::string> overwritten_input(const AuditSettings& settings,
     return std::nullopt;
 }
 
-/// Removes the results of an earlier audit. If the current audit stopped while it read its inputs,
-/// the old results would look like new results. All other files are kept, because they could be
-/// inputs.
+/// Removes the result files of an earlier audit. Otherwise, if the new audit stopped early, the
+/// user could mistake the old results for new results. All other files are kept, because they could
+/// be inputs of the audit.
 void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
     const std::pair<std::filesystem::path, const char*> results[] = {
         {junit, "<testsuite name=\"assize.audit\""},

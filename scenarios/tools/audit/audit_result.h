@@ -38,7 +38,8 @@ struct ByHarm {
         return values[static_cast<std::size_t>(harm)];
     }
 };
-/// Returns true if this impact can be ruled out only by reading the records of the run.
+/// Returns true if the impact affects records, as a loss or a duplicate does. The audit can rule
+/// out such an impact only by reading the records of the run.
 constexpr bool is_harm_to_records(Harm harm) {
     return harm != Harm::kNotRecovered && harm < Harm::kWriteOutage;
 }
@@ -63,13 +64,14 @@ struct Fix {
     std::vector<Change> changes;
     std::vector<Edit> edits;  // The file edits that apply `changes`.
     std::string price;  // The cost in availability or latency, as measured in the repeated runs.
-    std::int64_t runs = 0;  // The number of repeated runs, which no longer had the impact.
+    /// The number of runs that were repeated with the fix. None of these runs had the impact.
+    std::int64_t runs = 0;
 };
 
 /// A cell of the audit's table. It describes one kind of impact caused by one kind of fault.
 struct Cell {
-    /// The result of the search for a fix. kConflict means that a change prevents the impact, but
-    /// not when it is combined with the fixes of other cells.
+    /// The result of the search for a fix. kConflict means that a fix works alone, but stops
+    /// working when it is combined with the fixes of other cells.
     enum class Remedy : std::uint8_t { kNotNeeded, kFound, kNone, kOutOfTime, kConflict };
 
     std::int64_t runs = 0;  // The number of runs that had this impact.
@@ -78,8 +80,9 @@ struct Cell {
     /// The affected topic groups, as indexes in AuditResult::groups.
     std::vector<std::size_t> groups = {};
     std::string cause = {};  // A sentence that explains the impact in the example run.
-    /// The next three fields are the paths of the files of a shrunk example run. The paths start
-    /// with the audit's folder. They are empty if no run had the impact.
+    /// `plan`, `timeline` and `report` are file paths. The files belong to a shrunk run that shows
+    /// the impact. Each path starts with the audit's folder. The paths are empty if no run had the
+    /// impact.
     std::string plan = {};
     std::string timeline = {};  // An SVG file.
     std::string report = {};    // An HTML file.
@@ -97,7 +100,8 @@ enum class Frequency : std::uint8_t {
 
 struct Row {
     std::string fault;  // The name of the fault, such as "disk-loss".
-    /// The fault as the singular subject of a sentence, such as "One lost disk".
+    /// A singular noun phrase for the fault, such as "One lost disk". The report starts its
+    /// sentences with this phrase.
     std::string subject;
     std::int64_t runs = 0;
     /// The number of runs that ended without a verdict. They are not included in `runs`.
@@ -140,8 +144,8 @@ struct AuditResult {
     std::vector<Row> rows = {};
     std::vector<KnownBug> known_bugs = {};
     std::string reproduce = {};  // The command that repeats these runs.
-    /// The combination of all fixes. It is set only if the affected rows were run again with this
-    /// combination, and none of the fixed impacts came back.
+    /// All fixes combined into one fix. The audit repeats the runs of the affected rows with the
+    /// combined fix. This field is set only if none of the fixed impacts came back in these runs.
     std::optional<Fix> all_fixes = std::nullopt;
     /// The topics that belong to no simulated group. The audit says nothing about them.
     std::vector<std::string> topics_left_out = {};

@@ -73,9 +73,9 @@ struct Topic {
 
 /// A producer or a consumer.
 struct Client {
-    /// The only key in `config` that the Java client does not have. If it is "true", librdkafka
-    /// stores the offset of a record before the application processes the record. An automatic
-    /// commit can then include this offset.
+    /// A librdkafka key. All other keys in `config` are keys of the Java client. If this key is
+    /// "true", librdkafka stores the offset of a record before the application processes the
+    /// record. An automatic commit can then include an unprocessed record.
     static constexpr const char* kAutoOffsetStore = "enable.auto.offset.store";
 
     model::config::Scope scope;  // kProducer or kConsumer.
@@ -108,10 +108,11 @@ struct Edit {
 /// - `{TOPIC=2}` is the replication factor of the topic TOPIC, which is currently 2.
 struct Place {
     Edit edit;
-    /// The number of nodes that are configured elsewhere. It is subtracted from a new node count.
+    /// Used if the edit sets a number of nodes. Other places, such as other node pools, already
+    /// provide this many nodes. The edit therefore writes the new total minus this number.
     std::int32_t counted_elsewhere = 0;
-    /// The fingerprint_of() the lines that the edit replaces. The lines themselves are not stored,
-    /// because they could contain a secret.
+    /// A hash of the lines that the edit replaces, from fingerprint_of(). The lines themselves are
+    /// not stored, because they could contain a secret.
     std::optional<std::size_t> replaced = std::nullopt;
 };
 
@@ -121,12 +122,12 @@ struct Section {
     std::string topic = {};  // Set only if `scope` is kTopic.
     /// The places to edit, by Change::key. A change edits all places that have its key.
     std::multimap<std::string, Place> places = {};
-    /// The place that adds a Kafka setting that is not in `places`.
+    /// The place at which to add a Kafka setting whose key is not in `places`.
     std::optional<Place> for_other_keys = std::nullopt;
 };
 
-/// When a node without a volume loses its files. Each value includes the cases of the values before
-/// it.
+/// The events that erase the files of a node without a volume. The values are cumulative. For
+/// example, kLostHost also includes the case of kNewContainer.
 enum class ErasedBy : std::uint8_t {
     kNewContainer,  // When the container is replaced. A restarted container keeps its files.
     kLostHost,      // When the host is lost. Kubernetes then replaces the pod and its emptyDir.
@@ -150,7 +151,8 @@ struct Deployment {
     std::set<std::string> side_files = {};
     /// The metadata version or inter-broker protocol version, if an input pins it to a release.
     std::optional<KafkaVersion> metadata_version = std::nullopt;
-    /// When a node without a volume loses its files. If the nodes differ, this is the worst case.
+    /// Says which events erase the files of a node without a volume. If the nodes differ, this
+    /// field holds the worst case.
     ErasedBy erased_by = ErasedBy::kNewContainer;
     bool has_known_defaults = true;  // False if the sources describe topics, but no broker.
 

@@ -63,8 +63,9 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
     const RunResult whole = run(plan);
     if (whole.lacks_verdict()) return sim::Failure(whole.errors.front().what);
     auto anomaly = anomaly_of(whole.verdict, rehearse(plan, 0).verdict, caveat);
-    // An anomaly is trivial if the plan causes it without any fault. Some real bugs need no fault
-    // either, so we test this only for a stall that violates no guarantee of Kafka.
+    // The code below rejects an anomaly that the plan causes without any fault. However, some real
+    // bugs also need no fault. The test therefore applies only if the anomaly is a stall, and Kafka
+    // does not guarantee progress in this configuration.
     if (!anomaly || anomaly->stalled.empty() || anomaly->not_promised.empty()) return anomaly;
     Plan calm = plan;
     calm.faults.clear();
@@ -105,8 +106,8 @@ std::optional<int> times_shown(const Plan& plan, const Anomaly& anomaly, int to_
 }
 
 /// Returns the indexes of the faults, with the mildest fault first. Among equally mild faults, the
-/// last fault comes first. We prefer to omit a mild fault, because a control run is most
-/// informative when it differs least from the original plan.
+/// last fault comes first. The control run tries to omit the faults in this order, because it
+/// should differ as little as possible from the original plan.
 std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
     using enum model::FaultArea;
     const auto weight = [&](std::size_t index) {

@@ -43,8 +43,8 @@ struct Adaptation {
     /// One sentence for each change. Empty if the plan is unchanged.
     std::vector<std::string> changes;
     int shown = 0;  // The number of rehearsals of `plan` that show the anomaly.
-    /// Empty if the plan has no fault, or if removing any single fault does not prevent the
-    /// anomaly.
+    /// Empty if the plan has no fault, or if the anomaly remains no matter which single fault is
+    /// removed.
     std::optional<Control> control = std::nullopt;
 };
 
@@ -55,9 +55,13 @@ struct Obstacle {
     std::vector<FileError> reasons;  // Never empty.
 };
 
-/// Adapts a plan to real Kafka. Finds the anomaly of the plan, replaces the triggers that real
-/// nodes do not show, lengthens the plan's times to suit JVMs, and finds the control plan. This
-/// takes about 20 to 300 simulated runs. The result depends only on the arguments.
+/// Adapts a plan to real Kafka in these steps:
+/// 1. Finds the anomaly of the plan.
+/// 2. Replaces each fault trigger that cannot be observed on a real node.
+/// 3. Lengthens the plan's times, because JVMs are slow.
+/// 4. Finds the control plan.
+///
+/// This takes about 20 to 300 simulated runs. The result depends only on the arguments.
 ///
 /// `path` is the file of the plan. If `caveat` is empty, the first caveat that the plan expects is
 /// used.

@@ -61,9 +61,10 @@ std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdi
     return finding;
 }
 
-/// Returns true if `finding` appears to clients as `symptom`. There is one special case: clients
-/// cannot distinguish a transaction that is open only at the leader from any other open
-/// transaction. In both cases, they only see that a consumer waits.
+/// Returns true if clients would observe the violations in `finding` as `symptom`. Normally both
+/// name the same guarantee, but there is one exception. If a transaction stays open only at the
+/// leader, clients see only that a consumer waits. To clients, this looks like any other
+/// transaction that never closes.
 bool is_symptom_of(const Symptom& symptom,
                    const std::map<std::string, std::vector<std::string>>& finding) {
     if (symptom.property == to_string(checkers::Property::kTransactionsClose) &&
@@ -73,8 +74,8 @@ bool is_symptom_of(const Symptom& symptom,
     return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
 }
 
-/// Completes `anomaly` with information from the ordinary verdict, which is the only verdict that
-/// knows the causes of violations.
+/// Completes `anomaly` with information from `whole`. This verdict includes the internal events of
+/// the nodes, so unlike `of_clients` it knows the causes of violations.
 Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
                   const checkers::Verdict& of_clients,
                   const std::map<std::string, std::vector<std::string>>& finding) {

@@ -47,9 +47,9 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
                                              const checkers::Verdict& of_clients,
                                              std::string_view caveat);
 
-/// Returns true if `verdict` has one of the symptoms. The verdict must have been decided without
-/// the internal events of nodes. A liveness symptom counts only if every liveness guarantee that
-/// the run violates is in Anomaly::stalled.
+/// Returns true if `verdict` has one of the anomaly's symptoms. The verdict must have been decided
+/// without the internal events of nodes. A liveness symptom does not count if the run also violates
+/// a liveness guarantee outside Anomaly::stalled.
 bool shows(const Anomaly& anomaly, const checkers::Verdict& verdict);
 
 /// Returns a text such as "duplicate-write (delivery.at-most-once, delivery.exactly-once)".

@@ -193,8 +193,9 @@ sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOpti
                            {all.folder / kControlPlanFile, "--on", all.on}};
     if (all.adaptation.control) runs.push_back(control);
     const Plan& plan = all.adaptation.plan;
-    // Restarts count as JVM starts too. We have seen a restart take 40 s instead of 3 s while other
-    // attempts were starting.
+    // Count the JVM starts of one attempt, including restarts, so that the attempts can be started
+    // far enough apart. We have seen a restart take 40 s instead of 3 s while other attempts were
+    // starting.
     const std::int64_t jvms = std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers +
                               std::ranges::count_if(plan.faults, restarts_node);
     ChildPool pool(options.jobs, kStartOfJvm * jvms / number_of_cores());

@@ -52,8 +52,8 @@ struct Confirmation {
     /// caveat, or if the caveat has no `cause_in`.
     const checkers::CaveatInfo* cause() const;
     bool needs_java_client() const { return cause() && !cause()->client_does.empty(); }
-    /// Describes the part of the cause that the attempts cannot confirm, because they use real
-    /// nodes but simulated clients.
+    /// Describes what the attempts cannot confirm. The attempts use real nodes but simulated
+    /// clients, so they cannot confirm a part of the cause that is in the Java client.
     std::string clients_in_words() const;
     /// Returns the text of confirm.json.
     std::string json() const;

@@ -28,9 +28,9 @@ std::vector<std::string> errors_of_child(const std::filesystem::path& out) {
     return errors;
 }
 
-/// Returns one sentence for each fault that had no effect, unless the fault also has no effect in
-/// the model. A run reports such a fault as an error, or as a note if the fault is optional (see
-/// FaultDriver::errors() and FaultDriver::idle()).
+/// Returns one sentence for each fault that had no effect in the real run. The run reports a
+/// required fault in `errors` (see FaultDriver::errors()), and an optional fault in its notes (see
+/// FaultDriver::idle()). An optional fault is skipped if it had no effect in the model either.
 std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, const SavedRun& run,
                                         const SavedRun* model) {
     std::vector<std::string> idle;

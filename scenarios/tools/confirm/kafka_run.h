@@ -18,8 +18,8 @@ struct KafkaRun {
     /// informative.
     enum class Ending : std::uint8_t {
         kShown,  // The run showed the anomaly.
-        /// The run did not show the anomaly, although every fault that has an effect in the model
-        /// also had an effect in this run.
+        /// The run did not show the anomaly, although its faults took effect as they do in the
+        /// model.
         kMissed,
         kIdle,  // The run did not show the anomaly, but one of its faults had no effect.
         /// The run has no verdict, or did not decide the guarantees that the anomaly violates.

@@ -37,7 +37,8 @@ struct FaultMoment {
 };
 using FaultMoments = std::map<std::size_t, FaultMoment>;  // Keyed by the index in Plan::faults.
 
-/// Records when faults start, for the faults that are triggered by the given kinds of events.
+/// Observes a run, and records when each fault starts. If an event of one of the given kinds
+/// triggered the fault, also records the node's last message before this event.
 class MomentFinder final : public sim::TraceSubscriber {
 public:
     MomentFinder(sim::Trace& trace, const std::set<std::string, std::less<>>& kinds,
@@ -151,8 +152,9 @@ Duration& start_of(FaultPlan& fault) {
     return time ? time->at : std::get<AtEvent>(fault.begins).since;
 }
 
-/// Moves the start of a fault and adjusts its durations. If an event triggers the fault, we assume
-/// that the durations start at the earliest time at which the trigger can fire.
+/// Maps the start and the end of a fault to new times, and adjusts its durations accordingly. If an
+/// event triggers the fault, its start is unknown. In that case, the earliest time at which the
+/// trigger can fire is used as the start.
 void move_fault(FaultPlan& fault, const TimeMap& in_phase) {
     const Duration start = start_of(fault);
     const auto move_span = [&](Duration& span) { span = in_phase(start + span) - in_phase(start); };

@@ -13,7 +13,8 @@ struct ChangedPlan {
     std::vector<std::string> changes = {};  // One sentence for each change.
 };
 
-/// The replacement for a fault's trigger, if the trigger is an event that real nodes do not show.
+/// Some faults are triggered by an event that cannot be observed on a real node. This enum selects
+/// what triggers such a fault instead.
 enum class Substitute : bool {
     /// Use the node's last message before the event. If there is no such message, use the time of
     /// the event.
@@ -21,9 +22,9 @@ enum class Substitute : bool {
     kTime,
 };
 
-/// Returns the plan in which every trigger that real::is_visible() rejects is replaced. If there
-/// are such triggers, the model is run once to find the replacements. A fault that never started in
-/// that run is removed.
+/// Returns a copy of the plan in which all fault triggers can be observed on real nodes (see
+/// real::is_visible()). If a trigger must be replaced, the model is run once to find the
+/// replacement. If the trigger never fires in that run, its fault is removed.
 /// Requires: no other simulation exists in this thread.
 ChangedPlan with_visible_triggers(const Plan& plan, Substitute substitute = Substitute::kMessage);
 

@@ -55,8 +55,8 @@ sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path)
     return corpus_entry;
 }
 
-/// Returns true if a plan can expect the failure. Returns false for a failure that does not violate
-/// a guarantee, such as a crash.
+/// Returns true if the failure can be listed in the [expect] table of a plan. This is possible only
+/// for the violation of a guarantee, and not for a crash of the simulator, for example.
 bool can_be_expected(const Failure& failure) {
     const std::vector<std::string>& names = format::property_names();
     return std::ranges::find(names, failure.property) != names.end();

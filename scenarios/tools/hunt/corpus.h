@@ -36,7 +36,8 @@ struct CorpusEntry {
     /// Returns which violations count in a run of the plan. All violations count if the failure was
     /// found with --strict.
     Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
-    /// Returns the limits for a run of the plan. They treat the failure's caveat as a failure.
+    /// Returns the limits for a run of the plan. With these limits, the run fails even if the
+    /// recorded caveat explains its violation.
     AttemptLimits limits() const;
 };
 

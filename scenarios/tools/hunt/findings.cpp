@@ -190,8 +190,8 @@ std::string Findings::origin_of(const FailureKind& kind) const {
     return fmt::format("found by assize {} with: {}", options_.git, kind.reproduce);
 }
 
-/// Saves the plan in the corpus. Even if the file cannot be written, the failure can be reproduced,
-/// because the result contains its seed.
+/// Saves the plan in the corpus. If the file cannot be written, the user can still reproduce the
+/// failure from the seed in the hunt's result.
 void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
     // No plan file is needed, because the scenario itself reproduces this failure.
     if (kind.failure.signature.ends_with(kNotAsExpected)) return;

@@ -29,9 +29,10 @@ SingleFault single_fault_in(const Outcome& outcome) {
 }
 
 /// Finds the kinds of faults that lose acknowledged records on their own. A normal run mixes
-/// several kinds. For each kind, this function takes the first plans in `seeds` that contain the
-/// kind, and runs them without their other faults. Returns the results by the name of the kind. The
-/// results are partial if the runs are interrupted.
+/// several kinds, so it does not show which kind caused a loss. For each kind, this function takes
+/// the first plans in `seeds` that contain the kind. It removes the faults of other kinds, and runs
+/// these plans. Returns the results by the name of the kind. The results are partial if the runs
+/// are interrupted.
 std::map<std::string, SingleFault> try_single_faults(const Workers::MakePlan& plan_of,
                                                      const std::vector<std::uint64_t>& seeds,
                                                      const RunPlansOptions& options) {
@@ -67,8 +68,8 @@ std::map<std::string, SingleFault> try_single_faults(const Workers::MakePlan& pl
 constexpr std::int64_t kNsPerSecond = 1'000'000'000;
 /// One in this many passing runs is repeated to check that it is deterministic.
 constexpr std::uint64_t kRepeatEvery = 64;
-/// The percentage of the time budget that the search may use. The search ends before the budget
-/// does, so that the results are written in time. It ends even earlier if a failure must be shrunk.
+/// The percentage of the time budget that the search may use. The rest is needed to write the
+/// results. If a failure must be shrunk, the smaller kSearchPartWithFailures applies.
 constexpr std::int64_t kSearchPart = 95;
 constexpr std::int64_t kSearchPartWithFailures = 70;
 /// The percentage of the budget for trying each kind of fault alone, at the end of the search.
@@ -94,15 +95,16 @@ public:
     std::uint64_t seed_of_run(std::uint64_t number) const {
         return options_.seed + number * options_.shard.count + options_.shard.index;
     }
-    /// Returns the plan of a job. A corpus plan expects its own failure. This expectation is
-    /// removed, because the hunt must still report the failure.
+    /// Returns the plan of a job. A corpus plan lists its failure as expected, so its run would
+    /// pass. This function removes the expectation, because the hunt must still report the failure.
     Plan plan(std::uint64_t job) const {
         if (!is_replay(job)) return options_.source.plan(seed(job));
         Plan plan = corpus_entry(job).plan;
         std::erase_if(plan.expect,
                       [](auto& each) { return each.second != checkers::Status::kHeld; });
-        // The original scenario expected this guarantee to hold, although the configuration does
-        // not provide the guarantee. Restore this expectation.
+        // Kafka does not give this guarantee in the plan's configuration, so a violation would not
+        // normally fail the run. The violation counted as a failure when the plan was saved. Expect
+        // the guarantee to hold, so that the violation counts again.
         const std::string& property = corpus_entry(job).failure.property;
         if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
             plan.expect[property] = checkers::Status::kHeld;
@@ -204,7 +206,7 @@ std::optional<std::uint64_t> Hunt::next_job() {
     if (jobs_.is_replay(next_)) return next_++;
     const HuntLimits& limits = options_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    // The number of earlier runs in all shards.
+    // Count the runs that come before this run, including the runs of other shards.
     const std::uint64_t before = jobs_.seed(next_) - options_.seed;
     if (limits.runs && before >= static_cast<std::uint64_t>(*limits.runs)) return std::nullopt;
     return next_++;
@@ -239,8 +241,9 @@ bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const 
 
 // --- The faults that lose records.
 
-/// Returns true if runs of a scenario file lost records. Losses in the swarm have no single
-/// explanation, because the swarm chooses a different configuration for each run.
+/// Returns true if the hunt uses scenario files and some runs lost records. Returns false for the
+/// swarm, because each of its runs has a different configuration, so its losses have no common
+/// explanation.
 bool Hunt::has_losses_to_explain() const {
     const auto& seeds = findings_.result().loss_seeds;
     return !seeds.empty() && !options_.source.file(seeds.front()).empty();
@@ -248,7 +251,8 @@ bool Hunt::has_losses_to_explain() const {
 
 void Hunt::explain_losses() {
     HuntResult& result = findings_.result();
-    // Append the first seeds of the hunt, to cover kinds of faults that no run with a loss had.
+    // Start with the seeds that lost records. Their plans may not contain every kind of fault, so
+    // also append the first seeds of the hunt.
     std::vector<std::uint64_t> seeds = result.loss_seeds;
     for (std::uint64_t run = 0; std::cmp_less(run, result.runs) && run < kLossSeeds; ++run) {
         const std::uint64_t seed = jobs_.seed_of_run(run);

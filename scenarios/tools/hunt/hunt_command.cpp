@@ -49,7 +49,8 @@ struct HuntFiles {
     std::filesystem::path junit;  // Empty if no JUnit file should be written.
 
     /// Writes the files, and returns an error message for each file that could not be written.
-    /// `trouble` says why the hunt does not pass, apart from its failures. It may be empty.
+    /// `trouble` is a reason why the hunt does not pass even without failures, such as a missing
+    /// shard. It may be empty.
     std::vector<std::string> write(const HuntResult& result, const std::string& trouble) const;
 
     std::filesystem::path page() const { return folder / "hunt.html"; }
@@ -111,8 +112,8 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (demands.all_probes && !missing.empty()) {
         return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
     }
-    // Check each scenario separately, so that a scenario that tests nothing is not hidden by
-    // others.
+    // Check each scenario separately. If no run of one scenario tested anything, the passing runs
+    // of other scenarios must not hide this problem.
     for (const auto& [scenario, best] : result.best_exit_codes) {
         const auto code = static_cast<ExitCode>(best);
         if (code <= ExitCode::kViolated || code == ExitCode::kCrashed ||
@@ -156,7 +157,8 @@ void add_story(FailureKind& kind, const std::filesystem::path& folder) {
     reports::Story story = reports::make_story(run->summary, run->log);
     const checkers::PropertyVerdict* about = story.headline.about;
     if (!about || about->name != kind.failure.property) {
-        // Skip the explanation if it describes a different known cause, which the hunt accepts.
+        // The story is about something other than this failure. Do not use the story if it is about
+        // a different known cause, because the hunt accepts that cause.
         if (about && about->caveat && about->caveat->id != kind.failure.caveat) return;
         if (story.headline.tone == reports::Tone::kGood) return;
         if (!story.headline.limit) story.reasons.push_back(sentence_about(kind.failure));
@@ -185,9 +187,9 @@ void add_stories(HuntResult& result, const std::filesystem::path& folder) {
 /// Finishes a hunt. Explains the shrunk failures and writes the result files. Then prints the
 /// report or the JSON, the annotations for GitHub Actions, and the errors, as `common` specifies.
 ///
-/// Returns the exit code of the worst failure, unless the hunt was interrupted or could not write
-/// its results. Returns kUndecided if a run exceeded its limits, if no run was decided, or if a
-/// shard is missing.
+/// Normally returns the exit code of the worst failure. An interrupt or an error in writing the
+/// results takes precedence. Returns kUndecided if a run exceeded its limits, if no run was
+/// decided, or if a shard is missing.
 ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
                   const CommonOptions& common) {
     const HuntError trouble = trouble_of(result, demands);
@@ -268,8 +270,8 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     if (settings.strict) serve.emplace_back("--strict");
     for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
-    // Only another hunt can reproduce a session, because the session's faults depend on the
-    // requests that the hunt observes in its first session.
+    // The command that reproduces a session is a hunt with one run. The seed alone is not enough,
+    // because the faults also depend on the requests that a hunt observes in its first session.
     hunt.source.reproduce = [command = hunt.command, first = hunt.seed](std::uint64_t seed) {
         const std::string option = " --seed " + seed_text(first);
         return std::string(command).replace(command.find(option), option.size(),

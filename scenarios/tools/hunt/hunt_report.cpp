@@ -380,7 +380,7 @@ private:
 };
 
 /// Escapes a text for a GitHub Actions workflow command. `more` lists additional characters to
-/// escape, which would otherwise end a property of the command.
+/// escape. For example, the value of `file=` must not contain ":" or ",".
 std::string for_github(std::string_view text, std::string_view more) {
     std::string escaped;
     for (const char c : text) {

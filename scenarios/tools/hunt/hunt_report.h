@@ -14,7 +14,8 @@ namespace assize::scenarios {
 
 /// The additional information that the report of a hunt needs besides the HuntResult.
 struct HuntReportOptions {
-    /// The reason why the hunt does not pass, apart from its failures. Empty if there is no reason.
+    /// A reason why the hunt does not pass even without failures, such as a missing shard. Empty if
+    /// there is no such reason.
     std::string trouble = {};
     std::optional<ExitCode> exit_code = std::nullopt;
     std::string page = {};  // The path of hunt.html, which the report names. May be empty.

@@ -164,8 +164,8 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
 /// A hunt without --runs and --budget ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
 
-/// Sessions spend most of their time waiting, so several can share a core. The default number of
-/// sessions is limited by the memory that applications need.
+/// Sessions spend most of their time waiting, so kSessionsOfCore sessions can share one core. By
+/// default, at most kSessionsUsual sessions run at once, because each application needs memory.
 constexpr std::int64_t kSessionsOfCore = 5;
 constexpr std::int64_t kSessionsUsual = 20;
 
@@ -250,9 +250,10 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
            application_words(settings);
 }
 
-/// Skips the corpus plans that belong to a different kind of hunt. These are plans for another
-/// application, and plans that need a --strict, a --deny or a planted bug that this hunt does not
-/// use. Prints an error for each plan that can no longer be read.
+/// Removes the plans that do not apply to this hunt from `options.corpus`. A plan does not apply if
+/// it is for another application. It also does not apply if it needs --strict, --deny or a planted
+/// bug, and this hunt does not use that option. Prints an error for each plan that can no longer be
+/// read.
 void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
     std::set<std::string> expected_to_hold;

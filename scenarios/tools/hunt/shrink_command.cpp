@@ -154,7 +154,8 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     const std::string path = plan_path_of(run_or_plan);
     auto plan = TRY(read_only_plan(path));
     Outcome outcome = run_once(plan, limits);
-    // Put expected failures first, because a corpus plan expects the failure that it was saved for.
+    // Prefer a failure that the plan expects. For a corpus plan, this is the failure for which the
+    // plan was saved.
     std::stable_partition(
         outcome.failures.begin(), outcome.failures.end(), [&](const Failure& failure) {
             return plan.expect.contains(failure.property) ||

@@ -35,7 +35,8 @@ std::optional<std::vector<Package>> inspect_packages() {
         packages.push_back(Package{.name = std::string(name), .version = std::nullopt});
     }
 
-    // Discard dpkg's errors about unknown packages, because its output already reveals them.
+    // Discard dpkg's errors about unknown packages. Such packages are recognized by their absence
+    // from the output.
     const auto answer = run_and_capture(command, StandardError::kDropped);
     if (!answer) return std::nullopt;
 

@@ -10,8 +10,8 @@ bool is_same(const DescribedEvent& one, const DescribedEvent& other) {
     return one.who == other.who && one.what == other.what;
 }
 
-/// lengths[i][j] is the length of the longest common subsequence of the events that start at one[i]
-/// and at other[j].
+/// The table of the longest-common-subsequence algorithm. lengths[i][j] is the result for the two
+/// lists of events that start at one[i] and at other[j].
 using Lengths = std::vector<std::vector<std::size_t>>;
 
 Lengths lengths_of(const std::vector<DescribedEvent>& one,

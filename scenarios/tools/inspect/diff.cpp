@@ -34,11 +34,11 @@ bool breaks(const checkers::Verdict& verdict, const std::string& property) {
     return found && found->has_violation();
 }
 
-/// Returns the passing run that is most similar to a failed run. It has the same plan with one
-/// fault removed. The latest possible fault is removed, because the two runs are identical until
-/// this fault starts.
-/// Fails: the error is kUsage if the run did not fail, or if it still fails after any single fault
-/// is removed.
+/// Returns the passing run that is most similar to a failed run. The passing run uses the same plan
+/// with one fault removed. The faults are tried from last to first, because both runs are identical
+/// until the removed fault starts.
+/// Fails: the error is kUsage if the run did not fail, or if it still fails no matter which single
+/// fault is removed.
 sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& failed,
                                                         const CommonOptions& common) {
     if (auto real = refuse_real_run(failed.path)) return sim::Failure(std::move(*real));
@@ -109,8 +109,9 @@ public:
         }
     }
 
-    /// Adds the events of this run that the other run's timeline shows. Otherwise an event that
-    /// occurred in both runs could appear to be missing from this run.
+    /// The other run's timeline may show events that this run's timeline omits. If these events
+    /// also occurred in this run, adds them. Otherwise the comparison would wrongly suggest that
+    /// they occurred only in the other run.
     void complete(const ShownRun& other, const std::set<std::size_t>& shown_there) {
         std::map<Words, int> missing;
         std::set<std::string_view> kinds;

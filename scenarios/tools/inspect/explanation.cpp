@@ -40,8 +40,8 @@ std::vector<Likelihood> likelihoods(const Plan& plan, const std::string& propert
     return results;
 }
 
-/// How long before a step its "before" futures start. This is long enough for messages that are in
-/// transit at that time to arrive before the step.
+/// The futures for Explanation::Step::before start this long before the step. Messages that are
+/// already in transit at that time can then still arrive before the step.
 constexpr sim::Duration kLead = 10_ms;
 
 std::optional<Failure> failure_of(const Plan& plan, const std::string& property,
@@ -53,8 +53,8 @@ std::optional<Failure> failure_of(const Plan& plan, const std::string& property,
     return *found;
 }
 
-/// The times at which the futures before and after a step start. Neither time is earlier than the
-/// previous step.
+/// The start times of the futures for one step: shortly before the step, and right after it.
+/// Neither time is earlier than the previous step.
 struct Moments {
     sim::Instant before;
     sim::Instant after;

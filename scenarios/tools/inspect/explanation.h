@@ -14,9 +14,9 @@
 
 namespace assize::scenarios {
 
-/// Counts the futures of a run in which a guarantee is still violated. A future is a run that is
-/// identical to the original until `from`, and then has different random latencies, timeouts and
-/// torn pages. It has the same faults as the original.
+/// Measures how likely a failure is at one point of a run, by counting the futures that fail. A
+/// future is a rerun that is identical to the original run until `from`. After that time, it has
+/// the same faults, but different random latencies, timeouts and torn pages.
 struct Likelihood {
     sim::Instant from;
     int futures = 0;  // The number of futures that reached a verdict.
@@ -38,9 +38,9 @@ struct Explanation {
     };
     std::vector<Step> steps = {};  // One entry for each step, in chronological order.
 
-    /// Returns the index of the step that made the failure certain: all futures fail after this
-    /// step and after every later step. Returns std::nullopt if there is no such step, or if all
-    /// futures already fail before the first step.
+    /// Returns the index of the step that made the failure certain. From this step on, all futures
+    /// that start after a step fail. Returns std::nullopt if there is no such step, or if the
+    /// failure was already certain before the first step.
     std::optional<std::size_t> point_of_no_return() const;
 };
 
@@ -59,8 +59,8 @@ std::vector<Explanation::Step> likelihoods_around(const Plan& plan, const std::s
                                                   const ExplainOptions& options);
 
 /// Explains why a guarantee is violated in the run of a plan. `steps` contains the times of the
-/// events that led to the violation. Returns std::nullopt if the guarantee is not violated, which
-/// means that another version of Assize made the original run.
+/// events that led to the violation. Returns std::nullopt if running the plan again does not
+/// violate the guarantee. This happens if another version of Assize made the original run.
 std::optional<Explanation> explain(const Plan& plan, const std::string& property,
                                    const std::vector<sim::Instant>& steps,
                                    const ExplainOptions& options);

@@ -160,7 +160,7 @@ std::optional<std::string> check_outputs(const std::vector<std::string>& outputs
     return std::nullopt;
 }
 
-// Returns an error if no event of the run is about a given partition or producer.
+// Returns an error if a slice names a partition or producer that appears in no event of the run.
 std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
                                         const reports::EventLog& log) {
     for (const SubjectRange& slice : slices) {
@@ -262,8 +262,8 @@ ExitCode draw_story(const TimelineRequest& request, const CommonOptions& common)
         if (!done) return print_error(ExitCode::kCannotWrite, done.error());
     }
     if (common.json) {
-        // Keep the JSON members of the message diagram. It used to be the default view, and scripts
-        // still read these members.
+        // Scripts still read the JSON members of the message diagram, which used to be the default
+        // view. So print these members for the story too.
         Json json = json_of(reports::make_timelines(run->log, run->summary.verdict), written);
         for (const reports::StoryStep& step : story.steps)
             json["steps"].push_back({{"at_ns", step.at_ns}, {"sentence", step.sentence}});

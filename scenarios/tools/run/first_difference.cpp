@@ -66,8 +66,8 @@ sim::Result<std::optional<FirstDifference>, std::string> find_first_difference(
     if (!first) return unreadable(one, first.error());
     auto second = reports::TraceFrames::open(other.origin().file);
     if (!second) return unreadable(other, second.error());
-    // Frame boundaries depend only on the content, so both traces have the same frames up to the
-    // first difference.
+    // A trace file consists of compressed frames. The frame boundaries depend only on the content,
+    // so both files have identical frames up to the first difference.
     const std::size_t both = std::min(first->frames().size(), second->frames().size());
     std::size_t before = 0;
     for (std::size_t i = 0; i <= both; ++i) {

@@ -24,7 +24,8 @@ namespace {
 /// appear stuck while it waits for real clients.
 constexpr long kLimitTickNs = 20'000'000;
 constexpr int kTicksOfStuckRun = 25;
-/// This limit is generous, because one step of a very large cluster can take seconds, and the run
+/// After a limit is reached, the program ends if step() is not called for this many ticks. The
+/// value is generous, because one step of a very large cluster can take seconds, and such a run
 /// should still get its verdict.
 constexpr int kTicksOfLongestStep = 500;
 

@@ -26,10 +26,10 @@ struct Limits {
 
 /// Enforces the limits of a run. The run calls step() regularly, and stops itself at a limit.
 ///
-/// Code under test that is stuck in a busy loop never lets the run call step(). A timer therefore
-/// ends the program if a limit has been reached and step() was not called for ten seconds of CPU
-/// time. The timer waits only half a second after Ctrl-C, or if the memory use is 50% above its
-/// limit.
+/// If the code under test is stuck in a busy loop, the run never calls step(). A timer detects this
+/// case. After a limit is reached, the timer ends the program if step() was not called for ten
+/// seconds of CPU time. Half a second is enough if the user pressed Ctrl-C, or if the memory use is
+/// 50% above its limit.
 /// Requires: only one LimitGuard exists at a time.
 class LimitGuard {
 public:
@@ -44,8 +44,8 @@ public:
     /// Records that the run is making progress and has produced `events` events. Returns true if
     /// the run has reached a limit.
     bool step(std::uint64_t events);
-    /// Call this after the last event, because checking a long run takes time and does not call
-    /// step().
+    /// Stops the detection of stuck runs. Call this function after the last event. The checks that
+    /// follow can take a long time without calling step(), so the run would appear stuck.
     void stop_timer();
     /// Returns the first limit that was reached, such as "--max-events 1000".
     std::optional<std::string> reached() const;

@@ -30,8 +30,8 @@
 namespace assize::scenarios {
 namespace {
 
-/// While this object exists, a crash of the program, such as a failed assertion or an invalid
-/// memory access, is treated as a crash of the code under test. The guard then prints `message` to
+/// Handles crashes of the program, such as a failed assertion or an invalid memory access. While
+/// the guard exists, a crash is blamed on the code under test. The guard prints `message` to
 /// standard error, removes the files and empty folders in `half_written`, and exits with
 /// ExitCode::kCrashed. The guard also removes the files if an assertion of a checker ends the
 /// program. Only one CrashGuard may exist at a time.
@@ -253,7 +253,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     }
     if (options.amend) options.amend(live_run.result);
     checkers::settle(live_run.result.verdict);
-    // Use the count from the run, because the trace file ends before the teardown.
+    // Take the number of events from the run's statistics, because the trace file is missing the
+    // events of the teardown.
     outline->events = live_run.result.stats.events;
     if (is_long(*outline, options.limits)) origin->outline = outline;
     live_run.is_brief = !origin->outline && options.is_brief && options.is_brief(live_run.result);

@@ -46,14 +46,15 @@ struct LiveOptions {
     std::function<void(RunSoFar&)> on_begin = {};
     /// The file for metrics over time. If empty, no metrics are collected.
     std::string metrics_file = {};
-    /// Called after the run. If it returns true, the log is not read, unless the run is long.
+    /// Called after the run, and returns true to skip reading the log (see LiveRun::is_brief). For
+    /// a long run, the callback is not called, and an excerpt of the log is always read.
     std::function<bool(const RunResult&)> is_brief = {};
     bool sees_nodes = true;  // See RunOptions.
     /// Runs the plan on real Kafka nodes. If empty, run() runs the plan on the model.
     std::function<RunResult(const Plan&, const RunOptions&)> run_on_nodes = {};
     bool strict = false;  // See Verdict::is_strict.
-    /// Called after the run and before `is_brief` to modify the result. The verdict is then
-    /// recomputed.
+    /// Called after the run to modify the result. The verdict is then recomputed, before `is_brief`
+    /// is called.
     std::function<void(RunResult&)> amend = {};
 };
 

@@ -22,7 +22,8 @@
 namespace assize::scenarios {
 namespace {
 
-/// The file extensions that never belong to scenarios, each with the command that reads such files.
+/// Files with these extensions are never scenarios. Each entry also names the command that reads
+/// such files.
 constexpr std::pair<std::string_view, std::string_view> kInputsOfOtherCommands[] = {
     {".properties", "audit"},
     {".yaml", "audit"},

@@ -28,9 +28,9 @@ struct PlanChoice {
     std::vector<std::string> settings = {};
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
-    /// This field is part of the command line, but not of the plan.
+    /// `caveats` and `strict` come from the command line, but they are not stored in the plan.
     checkers::CaveatPolicy caveats = {};
-    bool strict = false;  // This field is not part of the plan either.
+    bool strict = false;
 };
 
 /// The reason why a plan could not be loaded, one error per line.

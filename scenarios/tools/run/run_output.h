@@ -22,9 +22,9 @@ namespace assize::scenarios {
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce);
 
-/// Finds out which faults caused the failure or impact of a run, and sets `needed_faults`. To do
-/// so, runs the plan again once for each fault, without that fault. Does nothing if the run simply
-/// passed, if this would take more than a second or two, or after Ctrl-C.
+/// Finds out which faults caused the failure or impact of a run, and sets `needed_faults`. For each
+/// fault, runs the plan again without that fault. Does nothing if the run passed without any
+/// impact, if the extra runs would take more than a second or two, or after Ctrl-C.
 /// Requires: `summary` is the result of running `plan` on the model with simulated clients.
 void find_needed_faults(const Plan& plan, reports::RunSummary& summary);
 
@@ -56,8 +56,10 @@ private:
 };
 
 /// Writes the files of a run that has a verdict, and lists them in `summary`. The verdict is
-/// written last, because it marks the folder as complete. If any file could not be written, no
-/// verdict is written, `summary` gets a note instead of the folder, and `live_run` gets the error.
+/// written last, because it marks the folder as complete.
+///
+/// If a file cannot be written, the verdict is not written either. The error is then stored in
+/// `live_run`, and `summary` gets a note instead of the folder's path.
 void write_reports(RunFolder& folder, reports::RunSummary& summary, LiveRun& live_run,
                    const std::string& plan_text, StepTimer& phases);
 

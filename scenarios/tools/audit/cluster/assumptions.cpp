@@ -55,8 +55,8 @@ constexpr LaterProtection kLaterProtections[] = {
     {{3, 6}, "the verification of transactional writes (KIP-890)"},
 };
 
-/// The broker settings that are defaults for topics. The flag is true if a smaller value is less
-/// safe.
+/// The broker settings that provide defaults for topics. The bool is true if a smaller value of the
+/// setting is less safe.
 constexpr std::pair<const char*, bool> kDefaultsOfTopics[] = {
     {"default.replication.factor", true},       {"min.insync.replicas", true},
     {"offsets.topic.replication.factor", true}, {"transaction.state.log.replication.factor", true},
@@ -350,8 +350,9 @@ std::vector<FileError> keep_simulated_keys(Deployment& deployment) {
         if (std::ranges::count(errors, error) == 0) errors.push_back(error);
     };
     for (Node& node : deployment.nodes) keep(node.config, kBroker, 0, "");
-    // Cache the results, because thousands of topics usually share a few configurations, and the
-    // search for fixes calls this function for every change.
+    // Cache the filtered configurations, because thousands of topics usually share a few
+    // configurations. Speed matters here, because the search for fixes calls this function for
+    // every change that it tries.
     std::map<model::config::Settings, model::config::Settings> kept;
     for (Topic& topic : deployment.topics) {
         const auto [known, is_new] = kept.try_emplace(topic.config, topic.config);

@@ -11,9 +11,11 @@
 namespace assize::scenarios::audit {
 
 /// Fills in what the inputs do not specify: a version, brokers, voters, a producer, a consumer, and
-/// the defaults of the deployment's release. Replaces `assumed` with notes on these assumptions.
-/// The source index of an assumed client is beyond the end of `sources`. A second call changes only
-/// the notes.
+/// the defaults of the deployment's release. Replaces Deployment::assumed with notes on these
+/// assumptions.
+///
+/// An assumed client comes from no file, so its Client::source is not a valid index in
+/// Deployment::sources. Calling this function on its own result changes only the notes.
 Deployment with_assumptions(Deployment deployment);
 
 /// If the brokers disagree on a topic default, gives all brokers the least safe value and adds a
@@ -36,10 +38,10 @@ std::string value_in(const model::config::Settings& settings, model::config::Sco
 /// Parses an integer. Returns 0 if the text is not a number.
 std::int64_t whole_number_in(std::string_view text);
 
-/// Removes the keys that are not simulated, or that cannot change the audit's result, from all
-/// nodes, topics and clients. Converts the remaining values to their canonical form. Replaces
-/// `ignored` with one note for each reason for a removal. Returns an error for each node, topic or
-/// client that has an invalid value.
+/// Cleans up the settings of all nodes, topics and clients. Removes the keys that are not simulated
+/// or cannot change the audit's result. Converts the remaining values to their canonical form.
+/// Replaces Deployment::ignored with notes that say why keys were removed. Returns an error for
+/// each node, topic or client that has an invalid value.
 std::vector<FileError> keep_simulated_keys(Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

@@ -85,7 +85,8 @@ constexpr unsigned kAll = ~0U;
 /// A change of a setting that can prevent some impacts.
 struct KnownRemedy {
     enum class Of : std::uint8_t { kProducers, kConsumers, kTopics, kInternalTopics, kNodes };
-    /// How the current value must compare with the proposed value for the change to apply.
+    /// The condition for proposing the change. For example, kLess means that the current value must
+    /// be less than the proposed value.
     enum class If : std::uint8_t { kOther, kLess, kMore };
     unsigned harms;
     Of of;
@@ -99,9 +100,11 @@ struct KnownRemedy {
 using RemedyOf = KnownRemedy::Of;
 using RemedyIf = KnownRemedy::If;
 /// The known fixes, cheapest first: client settings, cluster settings, more hardware, and finally a
-/// sync after every write. Timeouts are reset to Kafka's defaults. An entry that prevents nothing
-/// exists only because other entries require it. A sync does not prevent outages, but a change that
-/// prevents an outage may need the sync to avoid data loss.
+/// sync after every write. The fixes for timeouts restore Kafka's defaults.
+///
+/// An entry with prevents::kNothing is listed only because other entries require it. The sync for
+/// topics is marked prevents::kAll, although a sync does not prevent outages. The reason is that a
+/// fix for an outage may lose data unless the sync is added too.
 constexpr KnownRemedy kKnownRemedies[] = {
     {prevents::kLoss | prevents::kSkips, RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
     {prevents::kDuplicates | prevents::kReordering, RemedyOf::kProducers, "enable.idempotence",
@@ -119,8 +122,8 @@ constexpr KnownRemedy kKnownRemedies[] = {
      RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
     {prevents::kAll, RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
     {prevents::kAll, RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
-    // This change requires a higher min.insync.replicas. With a minimum ISR of one, the faults that
-    // hit the last in-sync replica would lose records.
+    // More replicas also require a higher min.insync.replicas. With min.insync.replicas=1, the ISR
+    // can shrink to one replica, and a fault on that replica would lose records.
     {prevents::kAll, RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
      "min.insync.replicas brokers"},
     {prevents::kNoRecovery | prevents::kDuplicates | prevents::kSkips | prevents::kOutages,
@@ -269,8 +272,9 @@ void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
     if (candidate.size() == before) return;
     for (const std::string_view key : model::config::Words(remedy.needs)) {
         for (const KnownRemedy& needed : kKnownRemedies) {
-            // Internal topics can inherit min.insync.replicas from the brokers, so they may need
-            // more replicas. They need none of the other required changes.
+            // Internal topics can inherit a higher min.insync.replicas from the brokers, and may
+            // then need more replicas. This is the only required change that also applies to
+            // internal topics.
             const bool is_needless =
                 needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
             if (needed.key != key || is_needless) continue;
@@ -299,8 +303,8 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
     Deployment whole = with_assumptions(deployment);
     keep_simulated_keys(whole);
     assume_weakest_broker(whole);
-    // Exclude only the topics that were simulated and not affected. Topics that were not simulated
-    // may be affected too.
+    // Collect the topics that need no fix, because they were simulated and were not affected. A
+    // topic that was not simulated may be affected, so it still gets the fix.
     std::set<std::string> unharmed;
     const bool names_a_topic = std::ranges::any_of(
         groups, [&](std::size_t group) { return !cluster.groups[group].is_internal; });

@@ -19,10 +19,12 @@ Deployment with_changes(Deployment deployment, std::span<const Change> changes);
 /// replicas require three brokers.
 using Candidate = std::vector<Change>;
 
-/// Returns the fixes that can prevent an impact and that the deployment does not have yet, cheapest
-/// first. An impact may need several fixes. Any subset of them can be applied together, in the
-/// returned order. `groups` lists the affected topic groups as indexes in `cluster.groups`. An
-/// empty list means all groups.
+/// Returns the fixes that can prevent `harm`, cheapest first. Omits the fixes that the deployment
+/// already has. An impact may need several fixes. Any of the fixes can be combined, if they are
+/// applied in the returned order.
+///
+/// `groups` lists the affected topic groups as indexes in `cluster.groups`. An empty list means all
+/// groups.
 /// Requires: `cluster` is small_cluster_of(`deployment`).
 std::vector<Candidate> candidate_changes(const Deployment& deployment, const SmallCluster& cluster,
                                          Harm harm, std::span<const std::size_t> groups);

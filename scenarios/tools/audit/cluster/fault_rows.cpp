@@ -40,9 +40,9 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
         return sim::Duration::milliseconds(std::min<std::int64_t>(ms, 600'000));
     };
     const ClusterScenario& cluster = scenario.cluster;
-    session = cluster.has_zookeeper()
-                  ? time(cluster, kBroker, "zookeeper.session.timeout.ms") + 2_s  // Adds a tick.
-                  : time(cluster, kBroker, "broker.session.timeout.ms");
+    // A ZooKeeper session can expire up to one tick (2 s) after its timeout.
+    session = cluster.has_zookeeper() ? time(cluster, kBroker, "zookeeper.session.timeout.ms") + 2_s
+                                      : time(cluster, kBroker, "broker.session.timeout.ms");
     down = std::max(kLongestFailover + 15_s, session + 10_s);
     // A follower leaves the ISR when its session with the controller expires, or when the leader
     // notices that the follower no longer fetches.
@@ -53,8 +53,9 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
     }
 }
 
-/// Builds the faults of one run. A choice among a few alternatives uses the seed modulo their
-/// number, so that consecutive seeds try every alternative. Times are random.
+/// Builds the faults of one run. To choose among n alternatives, such as the node to crash, the
+/// class takes the seed modulo n. Consecutive seeds therefore try every alternative. The times of
+/// the faults are random.
 class RowFaults {
 public:
     /// kReplacement is a crash after which the container is created again.
@@ -71,8 +72,9 @@ public:
         now_ = lengths_.commit + seconds(1, 5);
         const sim::Duration little = seconds(1, 4);
         const sim::Duration more = lengths_.session + seconds(2, 6);
-        // Long runs are the most expensive, so only a quarter of the seeds get a long fault. Five
-        // consecutive seeds share a duration and cover the five kinds of victim.
+        // Long runs are the most expensive, so only a quarter of the seeds get a long fault. There
+        // are five kinds of victim (the node that fails). The kind of duration changes only every
+        // five seeds, so that it is tried with each kind of victim.
         const std::uint64_t length = seed / 5 % 4;
         away_ = length == 0 ? lengths_.down : length == 1 ? little : more;
     }
@@ -100,7 +102,8 @@ public:
     void quorum_loss();
     template <Death kDeath>
     void all_deaths() {
-        // Brokers and voters are often on different hosts, which do not fail together.
+        // Some runs leave the voters up, because brokers and voters are often on different hosts
+        // and do not fail together.
         const bool with_voters = next_of(2) == 0;
         away_ = seconds(2, 6);
         for (const std::string& name : with_voters ? format::names_of_nodes(scenario_)
@@ -164,7 +167,8 @@ private:
     Scenario scenario_;
     const FaultLengths lengths_;
     const std::uint64_t seed_;
-    std::uint64_t turn_;  // The part of the seed that has not been used for a choice yet.
+    /// What remains of the seed for further choices. Each call of next_of() uses up a part of it.
+    std::uint64_t turn_;
     sim::Random random_;
     sim::Duration now_ = sim::Duration::zero();  // The time since the start of the faults phase.
     sim::Duration end_ = sim::Duration::zero();  // The end of the faults phase.
@@ -235,9 +239,9 @@ void RowFaults::slow_down_followers(const Victim& leader) {
     now_ = now_ + 1_s;
 }
 
-/// Stops the group members before their coordinator fails, and restarts them after the failure.
-/// Without the restart, a member would keep reading its assigned partitions without a coordinator,
-/// and would never need its committed offsets.
+/// Stops the group members before their coordinator fails, and restarts them after the failure. The
+/// restart forces the members to fetch their committed offsets. A member that kept running would
+/// continue to read its partitions, so a loss of these offsets would go unnoticed.
 void RowFaults::restart_members_of(const Victim& coordinator) {
     using namespace sim::literals;
     if (coordinator.target != "coordinator(group-1)") return;
@@ -272,8 +276,9 @@ void RowFaults::shut_down(const std::string& name, sim::Duration away) {
 
 void RowFaults::isolation() {
     const Victim victim = any_victim();
-    // An isolated leader keeps accepting records if its clients can still reach it. This case uses
-    // the seeds in which the victim is unavailable for slightly longer than its session timeout.
+    // In some runs, the clients can still reach the isolated node, so an isolated leader keeps
+    // accepting records. These runs get the seeds in which the isolation lasts slightly longer than
+    // the node's session timeout.
     const bool has_clients = next_of(4) >= 2 && format::names_of_nodes(scenario_).size() > 1;
     fault::Cut cut{.from = {victim.target}, .to = {"nodes"}};
     if (!has_clients) cut.to.emplace_back("clients");
@@ -287,8 +292,9 @@ void RowFaults::rolling_restart() {
                 nodes.end());
     for (const std::string& name : nodes) {
         shut_down(name, 3_s);
-        // Wait until the restarted node is in sync before the next node restarts. A broker must
-        // first wait for its old session to expire, unless it closed the session in ZooKeeper.
+        // Wait until the restarted node is in sync before the next node restarts. A restarted
+        // broker can register only after its old session has expired. The exception is a broker in
+        // ZooKeeper mode that closed its session during the shutdown.
         const bool has_closed = scenario_.cluster.has_zookeeper() && named(name).has_volume;
         const bool waits = name.starts_with("broker") && !has_closed;
         now_ = now_ + seconds(3, 4) + (waits ? lengths_.session + 3_s : 0_s);
@@ -336,8 +342,9 @@ void RowFaults::last_replica() {
     const std::vector<TopicPlan> topics = topics_with_replicas(scenario_, 3);
     const TopicPlan& topic = topics[next_of(topics.size())];
     const std::vector<std::int32_t>& replicas = topic.assignment[0];
-    // Use a controlled shutdown, because it removes the broker from the ISR even if the shutdown
-    // leaves the combined nodes without a quorum.
+    // Stop the followers with a controlled shutdown instead of a crash. With combined nodes,
+    // stopping a broker can leave the controllers without a quorum. A controlled shutdown removes
+    // the broker from the ISR before that happens.
     const sim::Duration loss = now_ + 4_s * (std::ssize(replicas) - 1) + seconds(0, 2);
     for (std::size_t i = 1; i < replicas.size(); ++i) {
         shut_down(fmt::format("broker-{}", replicas[i]), loss + 1_s - now_);

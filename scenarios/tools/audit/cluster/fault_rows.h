@@ -15,10 +15,10 @@ namespace assize::scenarios::audit {
 /// frequency.
 std::vector<Row> rows_of(const SmallCluster& cluster);
 
-/// Returns the plan for one run of a fault. The seed determines the role of the victim and the time
-/// of the fault, so a seed gives the same fault even after the settings have changed. Consecutive
-/// seeds cycle through the victims. If the fault does not apply to the cluster, the plan has no
-/// faults.
+/// Returns the plan for one run of a fault. The seed determines when the fault starts and which
+/// role it hits, such as the leader. A seed therefore gives the same fault even after the settings
+/// have changed. Consecutive seeds cycle through the roles. If the fault does not apply to the
+/// cluster, the plan has no faults.
 /// Requires: `fault` is the name of a row that rows_of() returns.
 Plan plan_of(const SmallCluster& cluster, std::string_view fault, std::uint64_t seed);
 

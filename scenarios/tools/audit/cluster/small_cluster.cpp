@@ -58,9 +58,9 @@ auto weakness_of_client(const Client* client) {
         value("auto.offset.reset") != "latest", value("enable.auto.commit") != "true");
 }
 
-/// Reduces `items` to at most `most` items, and returns the removed items. Keeps the first item of
-/// each kind, and fills the remaining places with the earliest other items. Both lists preserve the
-/// original order.
+/// Reduces `items` to at most `most` items, and returns the removed items. First keeps the earliest
+/// item of each kind. If there is still room, keeps more items from the start of the list. The kept
+/// items and the removed items both stay in their original order.
 template <class Item, class KindOf>
 std::vector<Item> keep_each_kind(std::vector<Item>& items, std::size_t most, KindOf kind_of) {
     std::set<decltype(kind_of(items.front()))> kinds;
@@ -239,7 +239,8 @@ void SmallClusterWriter::write_cluster() {
     std::size_t voters = std::min(given, kSimulatedVotersMost);
     line(fmt::format("\n[cluster]\nbrokers = {}", brokers.size()));
     if (has_zookeeper) {
-        // Round down to an odd number, which tolerates the same number of failures.
+        // Round the number of voters down to an odd number. For example, three voters tolerate as
+        // many failures as four voters.
         voters -= 1 - voters % 2;
         line(fmt::format("zookeepers = {}", voters));
         controllers.clear();
@@ -263,7 +264,7 @@ void SmallClusterWriter::write_cluster() {
     if (*deployment_.version < KafkaVersion{4, 0}) {
         line("defaults = \"3.9\"");
     } else if (!deployment_.has_eligible_leaders()) {
-        // Source: TransactionVersion. Its levels above 0 require metadata version 4.0.
+        // Source: TransactionVersion. A transaction.version above 0 requires metadata version 4.0.
         const bool is_before_4 = deployment_.feature_version() < KafkaVersion{4, 0};
         line(fmt::format("features = {{ \"eligible.leader.replicas.version\" = 0{} }}",
                          is_before_4 ? ", \"transaction.version\" = 0" : ""));
@@ -457,8 +458,9 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
     SmallCluster cluster = SmallClusterWriter(whole).write();
     auto scenario = read_scenario(cluster.file, "audit.toml");
     if (!scenario) {
-        // These errors are conflicts between keys. Drop their line numbers, because they refer to
-        // the generated scenario file, which the user has not seen.
+        // The remaining errors are conflicts between keys. Their line numbers refer to the
+        // generated scenario file, which the user has not seen. So report the errors without line
+        // numbers.
         std::vector<std::string> paths;
         for (const Source& source : whole.sources) paths.push_back(source.path);
         std::vector<FileError> errors;

@@ -29,7 +29,7 @@ struct SmallCluster {
     /// Notes in addition to the deployment's own notes, most important first.
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
-    /// When the nodes in `without_volume` lose their files.
+    /// Says which events erase the files of the nodes in `without_volume`.
     ErasedBy erased_by = ErasedBy::kNewContainer;
 };
 

@@ -127,8 +127,8 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
         if (model::metadata::is_internal_topic(topic.name)) continue;
         topics.push_back(traits_of_topic(topic.name, &topic, broker, map));
     }
-    // Even without auto.create.topics.enable, a topic gets these defaults if it is created without
-    // explicit values.
+    // Add a topic that stands for future topics with the brokers' defaults. This matters even
+    // without auto.create.topics.enable, because a user can create a topic without explicit values.
     if (topics.empty() || deployment.has_known_defaults) {
         topics.push_back(traits_of_topic("", nullptr, broker, map));
     }

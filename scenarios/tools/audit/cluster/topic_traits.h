@@ -15,8 +15,9 @@ struct TopicTraits {
     /// The topic in the deployment. Null if the topic is derived from the broker settings alone.
     const Topic* listed = nullptr;
     std::int64_t wanted_replicas = 1;  // May exceed the number of brokers.
-    /// The number of replicas in each rack, in descending order. It describes the partition that
-    /// has the most replicas in a single rack. All brokers without a rack count as one rack.
+    /// The number of replicas of one partition in each rack, in descending order. If the partitions
+    /// differ, the partition with the most replicas in a single rack is used. All brokers without a
+    /// rack count as one rack.
     std::vector<std::int64_t> spread = {};
     /// True if one rack has more replicas than Kafka's own assignment would give it.
     bool is_badly_spread = false;
@@ -48,8 +49,9 @@ std::vector<std::vector<const Node*>> brokers_by_rack(const Deployment& deployme
 /// Topics that have the same traits. The list is never empty, and its first topic is simulated.
 using AlikeTopics = std::vector<const TopicTraits*>;
 
-/// Groups the user's topics by their traits, least safe group first. If there would be more than
-/// `most` groups, cleanup.policy is ignored, because no run is long enough for log cleaning.
+/// Groups the user's topics by their traits, least safe group first. If this gives more than `most`
+/// groups, topics that differ only in cleanup.policy share a group. This is safe because no run is
+/// long enough for log cleaning.
 std::vector<AlikeTopics> group_topics(const std::vector<TopicTraits>& topics, std::size_t most);
 
 /// Returns a text such as "2 replicas in 1 rack, min.insync.replicas=1, delete".

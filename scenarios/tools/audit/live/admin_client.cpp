@@ -27,8 +27,9 @@ constexpr std::pair<std::string_view, const char*> kKeysOfJaasOptions[] = {
     {"serviceName", "sasl.kerberos.service.name"},
 };
 
-// Restores the line feeds of a PEM text. Continuation lines in a properties file join the text into
-// one line, which Java accepts but OpenSSL rejects.
+// Restores the line feeds of a PEM text. In a properties file, a PEM text is written with
+// continuation lines, so the parsed value is one long line. Java accepts this form, but OpenSSL
+// rejects it.
 std::string pem_with_line_feeds(std::string_view text) {
     constexpr std::string_view kDashes = "-----";
     std::string pem;
@@ -128,8 +129,8 @@ private:
 constexpr std::int64_t kConnectTimeoutMs = 5000;
 constexpr int kAnswerTimeoutMs = 4000;
 constexpr int kProbeTimeoutMs = 500;
-// The extra time for trying further addresses. librdkafka reports that all brokers are down after
-// it has tried only one address of each broker.
+// How long to keep waiting after librdkafka reports that all brokers are down. At that point,
+// librdkafka has tried only one address of each broker, and another address may still work.
 constexpr std::int64_t kOtherAddressesMs = 1500;
 constexpr std::size_t kTopicsPerRequest = 100;
 

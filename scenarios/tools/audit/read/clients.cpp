@@ -54,7 +54,8 @@ bool is_key_of_java(std::string_view name) {
 bool is_key_of_librdkafka(const std::string& name) {
     const std::unique_ptr<rd_kafka_conf_t, decltype(&rd_kafka_conf_destroy)> conf(
         rd_kafka_conf_new(), rd_kafka_conf_destroy);
-    // librdkafka recognizes two Java keys only in order to reject them, so they do not count.
+    // librdkafka knows the two Java keys below, but only in order to reject them. They therefore do
+    // not count as librdkafka keys.
     return rd_kafka_conf_set(conf.get(), name.c_str(), "", nullptr, 0) != RD_KAFKA_CONF_UNKNOWN &&
            !is_among_words("ssl.truststore.location sasl.jaas.config", name);
 }
@@ -64,7 +65,8 @@ bool has_key_of_client(Scope scope, std::string_view key) {
                                            : find_key(scope, key) != nullptr;
 }
 
-// For each kind of program, the number of keys in a file that only this kind of program has.
+// Counts the keys of a file that reveal which program the file is for. For example, `of_brokers`
+// counts the keys that only brokers have.
 struct KeyCounts {
     int of_clients = 0;
     int of_java = 0;
@@ -95,7 +97,8 @@ bool is_client_file(const InputFile& file) {
     const KeyCounts counts = count_client_keys(file);
     if (counts.of_frameworks > 0 || (counts.of_brokers > 0 && !counts.has_bootstrap)) return false;
     return counts.of_clients > 0 && counts.of_clients >= counts.of_brokers &&
-           counts.of_clients * 10 >= std::ssize(file.properties);  // Excludes ordinary text.
+           // This condition rejects ordinary text, in which very few lines look like client keys.
+           counts.of_clients * 10 >= std::ssize(file.properties);
 }
 
 bool is_librdkafka_file(const InputFile& file) {
@@ -105,8 +108,8 @@ bool is_librdkafka_file(const InputFile& file) {
     return counts.of_librdkafka > counts.of_java || name.find("rdkafka") != name.npos;
 }
 
-// Splits the settings of a file into producer and consumer settings. A key that only producers have
-// shows that the file configures a producer, and likewise for consumers.
+// Splits the settings of a file into producer settings and consumer settings. The file configures a
+// producer if it has a producer-only key. It configures a consumer if it has a consumer-only key.
 std::map<Scope, std::vector<ClientSetting>> by_kind_of_client(
     const InputFile& file, const std::vector<ClientSetting>& settings, Reading& reading) {
     std::map<Scope, std::vector<ClientSetting>> clients;
@@ -156,8 +159,8 @@ void read_java_clients(const std::vector<InputFile>& files, Reading& reading) {
 }
 
 void translate_from_librdkafka(Written& setting) {
-    // Topic-level keys can have the prefix "topic.", which is removed here. The topic-level
-    // auto.commit keys are an exception, because they apply only to the legacy consumer.
+    // librdkafka allows the prefix "topic." on topic-level keys, so remove this prefix. The
+    // "topic.auto.commit" keys keep their prefix, because they apply only to the legacy consumer.
     constexpr std::string_view kPrefix = "topic.";
     if (setting.key.starts_with(kPrefix) && !has_any_part(setting.key, "auto.commit") &&
         is_key_of_librdkafka(setting.key) &&
@@ -265,7 +268,8 @@ Client& add_client(std::size_t source, const std::vector<ClientSetting>& setting
         Written written = setting->written;
         section.places.erase(key);
         section.places.emplace(key, setting->place);
-        // An id is often a variable. Its value is not needed, because only its presence matters.
+        // An id, such as group.id, is often set from an unresolved variable. Use a dummy value,
+        // because the audit only needs to know that the id is set.
         if (key.ends_with(".id") && !unresolved_in(written.value).empty())
             written.value = "variable";
         if (!is_key_of_java(key) && find_key(Scope::kTopic, key)) {

@@ -15,7 +15,7 @@ struct ClientSetting {
 };
 
 /// Adds a client and its section. A later setting overrides an earlier setting with the same key.
-/// The places in `section` are used for keys that are missing from `settings`.
+/// For a key that is missing from `settings`, `section` says where an edit can add the key.
 Client& add_client(std::size_t source, const std::vector<ClientSetting>& settings, Section section,
                    Reading& reading);
 

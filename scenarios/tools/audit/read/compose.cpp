@@ -145,8 +145,9 @@ bool read_topics_of_command(const ComposeService& service, std::string command, 
 void read_broker_storage(const ComposeService& service, const ContainerImage& image,
                          Configuration& node, Reading& reading) {
     auto mounts = service.mounts(reading);
-    // These images declare the folder as a volume. Docker therefore creates an anonymous volume,
-    // which hides any mount of a parent folder.
+    // If the image's default log folder is its volume folder, the image declares this folder as a
+    // volume. Unless the user mounts something at this folder, Docker creates an anonymous volume.
+    // The anonymous volume hides any mount of a parent folder.
     if (image.logs == image.volume) mounts.emplace(image.volume, "");
     std::string logs = node["log.dirs"].empty() ? node["log.dir"] : node["log.dirs"];
     if (logs.empty()) logs = image.logs;
@@ -160,8 +161,8 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
             node.has_volume = false;
             if (is_manual || ((folder + "/").starts_with(image.volume + "/") && !is_renamed))
                 continue;
-            // The user in the image can write to a volume only if it is mounted at the expected
-            // folder.
+            // The fix must also move the data to `image.volume`. The container's user cannot write
+            // to a volume that is mounted at any other folder.
             const std::string moved = image.volume + (key == "log.dirs" ? "" : "/metadata");
             const auto own = node.section.places.find(key);
             Place place = own == node.section.places.end()
@@ -192,7 +193,8 @@ void read_created_topics(const ComposeService::Variable& variable, Reading& read
         words.resize(std::max<std::size_t>(words.size(), 3));
         if (words[0].empty()) continue;
         Topic topic{.name = words[0]};
-        // A single variable can stand for a whole entry.
+        // The whole entry may be an unresolved variable, such as ${TOPICS}. Pass the variable to
+        // count(), which reports it as an error.
         if (words[1].empty()) words[1] = words[2] = unresolved_in(each);
         topic.partitions = reading.count({key, words[1], path, line}, 1);
         topic.replication_factor = static_cast<std::int16_t>(

@@ -162,7 +162,8 @@ std::map<std::string, std::string> ComposeService::mounts(Reading& reading) cons
             auto words = parts_of(resolved(each.text, reading), ':');
             if (each["target"]) words = {each["source"].text, each["target"].text};
             if (words.size() == 1) words.insert(words.begin(), "");
-            // A mode can follow the target, and a drive letter can precede the source.
+            // The full syntax is [drive:]source:target[:mode]. Drop the mode, so that the target is
+            // the last word.
             if (words.size() > 2 && !words.back().starts_with('/')) words.pop_back();
             if (words.empty()) continue;
             std::string target = resolved(words.back(), reading);
@@ -188,7 +189,8 @@ std::vector<Place> ComposeService::places_of_volume(const std::string& folder) c
             continue;
         mount = place_in(*file, each, {}, volume + ":" + folder);
     }
-    // If the list is shared through a YAML anchor, an edit would give all services the same volume.
+    // A list that starts above this service is shared through a YAML anchor. Editing such a list
+    // would give all services the same volume, so return a manual instruction.
     if (mount.edit.line < node->line) {
         return {manual_place(fmt::format("Mount a volume of its own at {} in {}", folder, name))};
     }

@@ -99,8 +99,9 @@ std::string with_key(std::string_view text, const Change& change, std::span<cons
     return result.append(text);
 }
 
-/// Identifies an edit whose value is not filled in yet. The keys sort in the order that edits_of()
-/// returns. PendingEdits maps each key to the edit's value and to Place::replaced.
+/// EditKey identifies an edit whose value is not filled in yet. Its sort order is the order of the
+/// result of edits_of(). PendingEdits stores two things for each edit: the value to fill in, and
+/// Place::replaced.
 using EditKey = std::tuple<bool, std::string, int, Edit::Kind, int, std::string>;
 using PendingEdits = std::map<EditKey, std::pair<std::string, std::optional<std::size_t>>>;
 
@@ -154,7 +155,8 @@ void add_change(const Change& change, std::span<const Change> all, const Deploym
         instruct(
             "The present data is not moved. Copy it to the new volume while its node is stopped");
     }
-    // Source: KIP-966. The controller stores the value when eligible leader replicas are enabled.
+    // When eligible leader replicas are enabled, the controller stores min.insync.replicas in the
+    // metadata, so editing the files is not enough. Source: KIP-966.
     if (change.scope == Scope::kBroker && change.key == "min.insync.replicas" &&
         deployment.has_eligible_leaders()) {
         instruct(

@@ -205,8 +205,8 @@ std::vector<Configuration> read_old_chart(const ChartValues& values, Reading& re
     }
     for (const auto& [name, key, preset] : kChartSettings) {
         const auto [file, root, node] = values[name];
-        // Remove the underscore of a value such as "_1000". It only prevents Helm from writing the
-        // number in exponent notation.
+        // Users write values such as "_1000", because the underscore prevents Helm from printing
+        // the number in exponent notation. Remove the underscore.
         const std::string value = node ? node.text.substr(node.text.starts_with('_')) : preset;
         if (value.empty())
             pool.section.places.emplace(key, values.place(name));

@@ -67,8 +67,8 @@ void infer_release(const Configuration& node, Reading& reading) {
     for (const auto& [key, setting] : node.settings) {
         std::optional<KafkaVersion> version;
         if (key == "inter.broker.protocol.version") version = version_at(node[key]);
-        // A newer release that is pinned to an older protocol does not get the newer protections.
-        // Kafka 4 ignores this setting.
+        // If inter.broker.protocol.version names an older release, the cluster is missing the
+        // protections of later releases. Kafka 4 ignores this setting.
         if (version && version < deployment.feature_version() && deployment.version &&
             deployment.version->major < 4) {
             deployment.metadata_version = version;
@@ -112,7 +112,9 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
     for (const Configuration& each : configurations) {
         const NamedQuorum own = quorum_named_by(each, reading);
         if (!own.setting) continue;
-        // Compare the sizes only for the list of voters, because the other lists may be incomplete.
+        // All nodes must name the same quorum. Compare the sizes only if both nodes set
+        // controller.quorum.voters. Other settings, such as zookeeper.connect, may list only some
+        // of the servers.
         if (quorum.setting && (own.is_zookeeper != quorum.is_zookeeper ||
                                (own.size != quorum.size && own.setting->key.ends_with("voters") &&
                                 own.setting->key == quorum.setting->key))) {

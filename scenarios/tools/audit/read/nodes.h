@@ -23,8 +23,8 @@ struct Configuration {
     std::int32_t nodes = 1;
     bool has_volume = true;
 
-    /// Sets a setting and the place to edit it, and replaces any earlier value. If no place is
-    /// given, a change of the setting adds the key to the file.
+    /// Stores a setting, and replaces any earlier value of its key. `place` says where to edit the
+    /// setting. Without `place`, a fix that changes the setting adds a new entry to the file.
     void put(Written setting, std::optional<Place> place = std::nullopt);
     /// Sets settings that do not come from a file. `defaults` has the form "a=1 b=2".
     void put_defaults(std::string_view defaults);
@@ -41,8 +41,9 @@ inline constexpr std::string_view kSampleSettings =
     "offsets.topic.replication.factor=1 transaction.state.log.replication.factor=1 "
     "transaction.state.log.min.isr=1";
 
-/// Adds the nodes and their sections. A node without an id gets an unused id. Also adds the
-/// controllers or ZooKeeper servers that the settings list, unless `reading` already has some.
+/// Adds the nodes and their sections. A node without an id gets an unused id. If `reading` has no
+/// controllers or ZooKeeper servers yet, also adds the servers that the nodes' settings list.
+///
 /// Reports an error if there is a second cluster, if there is no broker, if an id is used twice, or
 /// if the nodes list different quorums.
 void add_nodes(const std::vector<Configuration>& configurations, Reading& reading);
@@ -66,8 +67,9 @@ std::string key_of_variable(std::string_view name);
 /// Adds a note about an environment variable of a broker that does not become a Kafka setting.
 void ignore_variable(const std::string& name, const std::string& path, int line, Reading& reading);
 
-/// Gives the brokers the ids that appear in the topics' replica lists. If there are too few brokers
-/// and their number was only assumed, adds brokers. If the number was given, reports an error.
+/// Gives the brokers the ids that appear in the topics' replica lists. These lists may name more
+/// brokers than the deployment has. If the number of brokers was only assumed, the missing brokers
+/// are added. If an input specified the number, an error is reported.
 void match_brokers_with_replicas(Reading& reading);
 
 }  // namespace assize::scenarios::audit

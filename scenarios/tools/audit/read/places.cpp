@@ -49,8 +49,9 @@ std::string hanging(std::string_view text, std::size_t blanks) {
     return result;
 }
 
-/// Returns the YAML text that follows the colon of a key, such that `value` is nested under the
-/// path `keys` below that key.
+/// Returns the YAML text to write after the colon of an existing key. The text nests `value` under
+/// `keys`. For example, the keys {"a", "b"} give a line "a:", followed by an indented line "b:
+/// value".
 std::string nested(std::span<const std::string> keys, const std::string& value) {
     if (keys.empty()) return value.starts_with('\n') ? hanging(value, 2) : " " + value;
     if (keys[0] == "|") return " |\n  " + value;
@@ -131,8 +132,8 @@ Place place_in(const InputFile& file, const Yaml& from, const std::vector<std::s
         const std::string blanks(skip_blanks(line_at(file, last)), ' ');
         return {{Edit::Kind::kInsert, blanks + value, file.path, last}};
     }
-    // Insert after the last child that does not come from a merge key. If all children come from a
-    // merge key, insert into the anchor that they come from.
+    // A YAML merge key (<<) copies children from another map. Insert after the last child that is
+    // not such a copy. If all children are copies, insert into the map that they were copied from.
     const auto own = std::ranges::find_if(node->children, &Yaml::is_merged);
     const Yaml* sibling = node->children.empty()          ? nullptr
                           : own == node->children.begin() ? &node->children.back()

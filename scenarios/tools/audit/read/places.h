@@ -23,8 +23,9 @@ Place manual_place(std::string text, const std::string& path = {}, int line = 0)
 /// Returns true if the node is a literal block (`key: |`), whose lines match the lines of the file.
 bool is_block_of_text(const InputFile& file, const Yaml& node);
 
-/// Returns the place that sets the YAML node at the path `keys` below `from` to `value`. The edit
-/// replaces the node, or adds the node together with any missing parent maps.
+/// Returns a place whose edit sets a YAML node to `value`. The node is found by starting at `from`
+/// and following `keys`. The edit replaces the node, or adds the node together with any missing
+/// parent maps.
 ///
 /// The last key can be "{key}". The key "-" adds an item to a list, and the key "|" adds a line to
 /// a block of text. If `keys` is empty, the edit replaces `from`. If the node is inside brackets or

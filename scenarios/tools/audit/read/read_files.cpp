@@ -16,8 +16,9 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// The first reader that recognizes a file determines its format. The readers also run in this
-/// order, except that the readers in kClusterReaders run first.
+/// The readers of all formats. The first reader in this list that recognizes a file determines the
+/// file's format. The files are then read by the readers in kClusterReaders, and afterwards by the
+/// other readers in the order of this list.
 const std::array kReaders = {
     &kComposeReader,           &kStrimziReader,    &kSpringBootReader, &kHelmReader,
     &kTopicDescriptionsReader, &kLibrdkafkaReader, &kJavaClientReader, &kServerPropertiesReader,

@@ -29,9 +29,11 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
                                                            Deployment start = {});
 
 /// Returns the edits that apply the changes to the files of `deployment`. `deployment` must not
-/// contain the changes yet. The edits are sorted by path and line, with manual edits last. They do
-/// not overlap. Their line numbers refer to the unchanged files, so apply the edits in reverse
-/// order. There is no edit for lines that already have the new text.
+/// contain the changes yet.
+///
+/// The edits do not overlap. They are sorted by path and line, with manual edits last. Their line
+/// numbers refer to the unchanged files, so apply the edits in reverse order. There is no edit for
+/// lines that already have the new text.
 std::vector<Edit> edits_of(std::span<const Change> changes, const Deployment& deployment);
 
 }  // namespace assize::scenarios::audit

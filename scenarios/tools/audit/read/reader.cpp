@@ -49,7 +49,9 @@ void note_stray_line(Reading& reading, model::config::Scope scope, const Written
 
 void note_unknown_key(Reading& reading, model::config::Scope scope, const Written& setting) {
     const std::string& key = setting.key;
-    // An application may remove a prefix, as in "producer.acks", and pass the rest to its client.
+    // An application may read a key such as "producer.acks", remove the prefix, and pass "acks" to
+    // its client. The audit cannot know whether this happens, so it reports an error if the key
+    // affects data loss.
     const bool is_client = scope == Scope::kProducer || scope == Scope::kConsumer;
     for (const std::string_view prefix : {"producer.", "consumer.", "kafka."}) {
         const std::size_t at = key.rfind(prefix);

@@ -36,8 +36,8 @@ struct Written {
 struct Reading {
     Deployment deployment = {};
     std::vector<FileError> errors = {};
-    /// The names of ignored keys and variables. Each map entry becomes one note, and the map key is
-    /// the sentence that introduces the list of names.
+    /// The names of ignored keys and variables, grouped by the reason for ignoring them. Each group
+    /// becomes one note, which consists of the reason followed by the names.
     std::map<std::string, std::set<std::string>> ignored_names = {};
     std::set<std::string> defaulted_variables = {};
 

@@ -31,8 +31,9 @@ void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& readi
     added.roles = ProcessRoles::kBroker;
     const auto voters =
         reading.deployment.zookeepers + std::ranges::count_if(nodes, &Node::is_controller);
-    // Assume three brokers if the default replication factor of the offsets topic requires them, or
-    // if there are several voters. Nobody runs several voters for a single broker.
+    // Assume three brokers in two cases. First, the offsets topic has its default replication
+    // factor, which requires three brokers. Second, the only file lists several voters, and nobody
+    // runs several voters for a single broker.
     const bool has_default = !added.config.contains("offsets.topic.replication.factor");
     std::int64_t wanted = has_default || (files == 1 && voters > 1) ? 3 : 1;
     for (const auto& [key, value] : added.config) {

@@ -86,8 +86,9 @@ struct SpringDocument {
         });
     }
 
-    // Returns the place that adds a property. In YAML, the property goes below the deepest of its
-    // parent maps that already exists.
+    // Returns the place at which to add a property. In YAML, the property goes into the deepest map
+    // that already exists on its path. For example, "a.b.c" goes into the map "a" if "a.b" does not
+    // exist.
     Place place_for(const std::string& name) const {
         if (maps.empty()) return {{Edit::Kind::kInsert, name + "={value}", file->path, last_line}};
         for (auto dot = name.rfind('.'); dot != name.npos; dot = name.rfind('.', dot - 1)) {
@@ -249,8 +250,9 @@ private:
         return parts_of(profile_in_name(*document.file), ',');
     }
 
-    // Returns the active profiles. If the user passes the file of a profile, this profile counts as
-    // active, unless the configuration activates another profile.
+    // Returns the active profiles. Normally these are the profiles that the configuration
+    // activates. However, the user may pass files of profiles, such as application-prod.yml. If the
+    // configuration activates none of those profiles, they are returned instead.
     std::set<std::string> active_profiles(const std::vector<const InputFile*>& files) const {
         std::set<std::string> active, named;
         for (const SpringDocument& document : documents_) {
@@ -270,8 +272,9 @@ private:
         return std::ranges::any_of(documents_, [&](const auto& each) { return each.has(prefix); });
     }
 
-    // Replaces each "${name:default}" with the value of the property or with the default, as far as
-    // possible. The second result is the last name whose default was used.
+    // Expands each placeholder "${name:default}" that can be resolved. A placeholder becomes the
+    // value of the property `name`, or the default if this property is not set. Returns the
+    // expanded text, and the name of the last property for which the default was used.
     std::pair<std::string, std::string> resolved(std::string text) const {
         // The limit is needed because properties can refer to each other in a cycle.
         constexpr int kReplacementsMost = 32;
@@ -365,7 +368,8 @@ private:
         }
         std::vector<ClientSetting> settings;
         if (scope == Scope::kConsumer) {
-            // The listener container commits after the listener has returned, in every ack-mode.
+            // Spring disables auto-commit by default, and its listener container commits instead.
+            // In every ack-mode, the container commits only after the listener has returned.
             settings.push_back({{"enable.auto.commit", "false", path_, 0},
                                 last.place_for(prefix + "enable-auto-commit")});
         }

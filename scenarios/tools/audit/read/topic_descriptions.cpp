@@ -53,8 +53,8 @@ public:
     }
 
 private:
-    /// Skips a line that describes no topic. Prompts and warnings are harmless. A wrapped line or
-    /// an error message is rejected, because topics or settings could be missing.
+    /// Handles a line that describes no topic. Prompts and warnings are skipped. A wrapped line or
+    /// an error message is reported as an error, because topics or settings could be missing.
     void skip(const std::string& line) {
         if (model::config::trimmed(line).empty()) return;
         const bool is_command = has_any_part(line, "kafka-topics");

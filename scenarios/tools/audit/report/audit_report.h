@@ -19,7 +19,8 @@ namespace assize::scenarios::audit {
 sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names);
 /// Returns true if a run of `row` had one of `harms`.
 bool has_harm(const Row& row, const std::set<Harm>& harms);
-/// Returns true if a run of `row` could have had one of `harms` in records that were not checked.
+/// Returns true if `row` may have one of `harms` without the audit noticing, because some records
+/// were not checked.
 bool may_have_harm(const Row& row, const std::set<Harm>& harms);
 
 /// The files of the example runs. Only audit.html shows them.
@@ -38,9 +39,9 @@ reports::Document input_document(const AuditResult& result, std::string sentence
 
 /// Returns audit.json. `git` is the revision of the program.
 std::string audit_json(const AuditResult& result, const std::string& git);
-/// Returns a JUnit file with one test case for each row. A test case fails if the row has an impact
-/// in `fail_on`, and is an error if this could not be determined. An incomplete audit gets one
-/// additional error.
+/// Returns a JUnit file with one test case for each row. A test case is a failure if the row has an
+/// impact in `fail_on`. It is an error if the audit could not tell whether the row has such an
+/// impact. An incomplete audit gets one additional error.
 std::string audit_junit(const AuditResult& result, const std::set<Harm>& fail_on,
                         const std::string& git);
 

@@ -47,8 +47,9 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     return parts.empty() ? "" : " of " + listed(parts, 3);
 }
 
-/// Returns a text such as " (7 topics in total)" if all faults together cause this impact on more
-/// topics than the cell's own fault does.
+/// Counts the topics on which any fault has the cell's impact, and returns a text such as " (7
+/// topics in total)". Returns an empty string if the cell's own fault already affects all of these
+/// topics.
 std::string topics_in_all(const AuditResult& result, Place place) {
     std::int64_t own = 0, all = 0;
     for (std::size_t index = 0; index < result.groups.size(); ++index) {
@@ -267,8 +268,8 @@ std::vector<Advice> advice_of(const AuditResult& result) {
         Advice own{0, "No fix was found in time; try a larger --budget"};
         if (cell.fix) {
             own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
-            // The cells are sorted by frequency. If the first fault of a fix is rare, all its
-            // faults are.
+            // The cells with the most common faults come first, and this is the first cell of the
+            // fix. So if this cell's fault is rare, the fix helps only against rare faults.
             if (place.row->frequency == Frequency::kRare) own.title += ", for rare faults only";
         } else if (cell.remedy == Cell::Remedy::kNone) {
             own = {0, "No setting helps"};
@@ -315,7 +316,8 @@ std::string impacts_text(const Advice& advice) {
 }
 
 std::string evidence_of(const Advice& advice) {
-    // If an impact occurs in half of all runs, five runs miss it with a probability of 3%.
+    // This many runs are weak evidence for a fix. Even if an impact occurs in half of all runs,
+    // five runs miss it with a probability of 3%.
     constexpr std::int64_t kFewRuns = 5;
     // The cells of a row share the same runs, so count each row only once.
     std::map<std::string, std::int64_t> by_row;

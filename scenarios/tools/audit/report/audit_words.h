@@ -16,7 +16,8 @@ namespace assize::scenarios::audit::wording {
 struct HarmNames {
     std::string_view option;   // The name that --fail-on accepts.
     std::string_view heading;  // The column heading in the table.
-    /// The phrase that follows Row::subject in a sentence, before the affected topics.
+    /// The verb phrase for the impact. A sentence consists of Row::subject, this phrase, and the
+    /// affected topics.
     std::string_view verb;
     std::string_view noun;
 };

@@ -14,8 +14,8 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns the index of the best example of an impact. Prefers the first run that has no worse
-/// impact as well, because the report of a run starts with its worst impact.
+/// Returns the index of the run that shows `harm` most clearly. Prefers the first run in which
+/// `harm` is the worst impact, because the report of a run starts with its worst impact.
 std::size_t clearest_run(const std::vector<const RunHarm*>& runs, Harm harm) {
     const auto distraction = [&](const RunHarm* run) {
         int weight = run->has(harm) ? 0 : 1;

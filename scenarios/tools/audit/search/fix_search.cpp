@@ -24,8 +24,9 @@ Indexes without_index(Indexes indexes, std::size_t index) {
     return indexes;
 }
 
-/// Returns a subset of the candidates for which `clears` is true, and from which no candidate can
-/// be removed. Returns an empty list if no such subset was found.
+/// Returns a minimal subset of the candidates for which `clears` returns true. Minimal means that
+/// `clears` returns false if any one candidate is removed. Returns an empty list if no such subset
+/// was found.
 Indexes smallest_subset(const Indexes& candidates,
                         const std::function<bool(const Indexes&)>& clears) {
     for (const std::size_t each : candidates) {
@@ -65,9 +66,9 @@ void FixSearch::set_goals(const AuditResult& result) {
     for (const Harm harm : kAllHarms) {
         const auto is_clear = [&](const Row& row) { return row.cells[harm].runs == 0; };
         if (std::ranges::all_of(result.rows, is_clear)) continue;
-        // Only the fixes for data loss are restricted to the affected topics, because other impacts
-        // can be caused by an internal topic. All rows get the same candidates, so that their fixes
-        // are similar.
+        // For data loss, the fixes change only the affected topics. For other impacts, the fixes
+        // may change any topic, because the cause can be an internal topic. All rows get the same
+        // candidates, so that their fixes are similar.
         std::set<std::size_t> groups;
         for (const Row& row : result.rows) {
             const Indexes& harmed = row.cells[harm].groups;
@@ -111,15 +112,17 @@ void FixSearch::fix_each() {
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
         goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
-        // Fixing data loss may take many small batches, so later goals get only the idle workers.
+        // The search for a fix of data loss may need many small batches of runs. Keep these batches
+        // short: less urgent goals may add runs only for workers that would otherwise be idle.
         if (goal.harm == Harm::kLost && is_waiting_)
             most = std::max(wanted_.size(), runs_.workers());
     }
     if (most > 0) wanted_.resize(std::min(wanted_.size(), most));
 }
 
-/// Tests all fixes together. If the impact of a cell comes back, the cell's fix is replaced once.
-/// If the impact comes back again, the cell gets no fix.
+/// Tests all fixes together. If the impact of a cell comes back, searches for another fix for this
+/// cell. If there is no other fix, or if the impact comes back a second time, resolve_conflict()
+/// drops one of the conflicting fixes.
 void FixSearch::reconcile() {
     std::set<std::pair<std::size_t, Harm>> replaced;
     while (true) {
@@ -143,8 +146,9 @@ void FixSearch::reconcile() {
     }
 }
 
-/// Finds the candidate that breaks the fix of `goal`, and drops the fixes that contain this
-/// candidate if they all address less serious impacts. Otherwise drops the fix of `goal`.
+/// Drops fixes, because the fix of `goal` stops working when it is combined with the others. First
+/// looks for a candidate in `all` whose removal makes the fix work again. If only fixes for less
+/// serious impacts use this candidate, drops those fixes. Otherwise drops the fix of `goal`.
 void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
     std::vector<Goal*> losers{&goal};
     for (const std::size_t candidate : all) {
@@ -187,7 +191,8 @@ FixSearch::Set FixSearch::smallest_fix(const Goal& goal, const Set& others) {
     }
 }
 
-/// Returns the first of `runs` which shows that `set` does not fix the goal's cell.
+/// Tests the changes in `set` on `runs`. Returns the first run in which the changes do not fix the
+/// goal's cell. If a result is missing, requests the run and sets `is_waiting_`.
 std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& set,
                                                    const Runs& runs) {
     if (is_waiting_) return std::nullopt;
@@ -197,7 +202,8 @@ std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& 
         const RowRuns::Job job{*cluster, goal.row, runs[i]};
         if (refutes(goal, job)) return runs[i];
         if (runs_.find(job)) continue;
-        // A set that has passed many runs is likely to pass more, so double the number of runs.
+        // The set has passed `i` runs and is likely to pass more, so request about `i` more runs at
+        // once.
         for (std::size_t next = i; next <= 2 * i && next < runs.size(); ++next) {
             const RowRuns::Job wanted{*cluster, goal.row, runs[next]};
             if (!runs_.find(wanted)) wanted_.push_back(wanted);
@@ -218,7 +224,8 @@ bool FixSearch::refutes(const Goal& goal, const RowRuns::Job& job) const {
     // loss.
     if (run->has(Harm::kNotRecovered) && !before.has(Harm::kNotRecovered)) return true;
     if (run->is_unchecked() && !before.is_unchecked()) return true;
-    // If the run had the impact before the change, an unknown result is not good enough.
+    // A run with an unknown result also counts against the change, if the same run had the impact
+    // without the change.
     const bool is_unknown =
         !run->has_verdict || (run->is_unchecked() && is_harm_to_records(goal.harm));
     if (is_unknown && before.has(goal.harm)) return true;

@@ -14,19 +14,21 @@ namespace assize::scenarios::audit {
 
 /// Searches for the smallest configuration change that prevents the impact of each cell.
 ///
-/// A cell gets the cheapest single candidate that prevents its impact. If no single candidate is
-/// enough, candidates are added in order until the impact disappears, and unnecessary candidates
-/// are then removed. A set of candidates is first tested on the runs in which earlier sets failed,
-/// and then on all runs of the row. A set is rejected if it causes data loss in a row that had no
-/// loss, or if a run no longer recovers or can no longer be checked. Finally, all fixes are tested
+/// A candidate is one possible change (see Candidate). A cell gets the cheapest single candidate
+/// that prevents its impact. If no single candidate is enough, candidates are added in order until
+/// the impact disappears. Unnecessary candidates are then removed.
+///
+/// A set of candidates is first tested on the runs in which earlier sets failed, and then on all
+/// runs of the row. A set is rejected if it causes data loss in a row that had no loss. It is also
+/// rejected if a run no longer recovers or can no longer be checked. Finally, all fixes are tested
 /// together.
 ///
 /// A sync after every write is tried only if nothing else prevents the impact, because it is the
 /// most expensive change and does not help against a lost disk.
 ///
-/// The search depends only on the results in RowRuns. It restarts after each batch of runs, and
-/// requests the first results that are missing. It can therefore be stopped and resumed at any
-/// time, and its result does not depend on the number of workers.
+/// The search depends only on the results in RowRuns. When it needs results that are missing, it
+/// requests a batch of runs and then starts again from the beginning. The search can therefore be
+/// stopped and resumed at any time, and its result does not depend on the number of workers.
 class FixSearch {
 public:
     /// Requires: `runs` outlives this object.
@@ -68,8 +70,8 @@ private:
     std::vector<Candidate> candidates_;
     std::map<Set, std::optional<std::size_t>> clusters_;
     std::vector<Goal> goals_;  // In the order of urgency_of().
-    /// The fixes that the previous search found, and their union. That search may have used fewer
-    /// runs.
+    /// `earlier_fixes_` holds the fixes that the previous search found, and `reconciled_` is their
+    /// union. The previous search may have used fewer runs.
     std::map<std::pair<std::size_t, Harm>, Set> earlier_fixes_;
     Set reconciled_;
     std::vector<RowRuns::Job> wanted_;

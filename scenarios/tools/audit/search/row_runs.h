@@ -20,7 +20,8 @@ namespace assize::scenarios::audit {
 /// changed settings. Each run is executed only once.
 class RowRuns {
 public:
-    static constexpr std::size_t kUnchanged = 0;  // The number of the user's cluster.
+    /// The value of Job::cluster for the user's cluster without any changes.
+    static constexpr std::size_t kUnchanged = 0;
     static inline const AttemptLimits kLimits{.judged = Judged::kAll};
 
     struct Job {

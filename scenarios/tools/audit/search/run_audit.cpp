@@ -22,7 +22,8 @@ constexpr std::size_t kLeastRunsOfRow = 20;
 // gets the remaining time. The rest of the budget is reserved for the caller's reports.
 constexpr std::int64_t kFirstTableUntil = 230;
 constexpr std::int64_t kLeastRunsUntil = 500;
-/// This deadline includes the estimated time to find fixes for the additional runs.
+/// If time remains, the audit makes more runs than the minimum. It chooses their number so that
+/// these runs and the search for their fixes should both end by this deadline.
 constexpr std::int64_t kMoreRunsUntil = 650;
 constexpr std::int64_t kFixesUntil = 750;
 constexpr std::int64_t kShrinkingUntil = 880;
@@ -180,12 +181,13 @@ sim::Result<AuditResult, std::string> Auditor::go() {
     const RowRuns::Stop stop = until(kDrawingUntil, step);
     while (const auto left = static_cast<std::int64_t>(examples_->left())) {
         const std::int64_t now = used();
-        // Round up, because with very many examples the share of each example would be zero.
+        // Divide the remaining time among the examples. Round up, because with very many examples
+        // each share would otherwise be zero.
         const std::int64_t end =
             std::min(kShrinkingUntil, now + (kShrinkingUntil - now) / left + 1);
         TRY(examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop));
-        // A timeline is more useful than a smaller plan, so wait for the drawings before shrinking
-        // more.
+        // If drawings are piling up, wait for them before shrinking the next example. A timeline
+        // helps the user more than a smaller plan does.
         while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
             poll(nullptr, 0, 10);
     }

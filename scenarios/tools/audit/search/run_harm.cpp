@@ -14,9 +14,9 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns whether the release has the bug, or std::nullopt if this is unknown. Only a version
-/// range can rule out a release. A single version only says where the bug was looked for, and says
-/// nothing about other releases.
+/// Returns whether the release has the bug, or std::nullopt if this is unknown. The result can be
+/// false only if `bug.versions` is a range, such as "3.0 to 3.6". If it is a single version, the
+/// bug was looked for only in that version, and other releases may have the bug too.
 std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
     KafkaVersion first;
     KafkaVersion last;
@@ -71,8 +71,9 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
     const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
     if (failure != outcome.failures.end()) {
         run.columns[Harm::kNotRecovered] = {.cause = failure->summary, .property = recovers};
-        // The loss may have been detected by inspecting the disks, so the other records were not
-        // read.
+        // The cluster did not recover, so the final read did not check all records. A loss can
+        // still be known, because Assize also inspects the disks. Mark the other records as
+        // unchecked.
         if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
     }
     for (const Failure& doubt : outcome.doubts) {

@@ -65,9 +65,12 @@ struct RunHarm {
 /// Summarizes a run for a cluster that uses the given Kafka release.
 ///
 /// A run has no verdict if it did not finish, reached a gap in the model, or triggered a bug that
-/// the release does not have. A run without any impact also has no verdict if its fault had no
-/// effect, no send was acknowledged, a guarantee was undecided, or some records could not be
-/// checked.
+/// the release does not have. A run that shows no impact also has no verdict in these cases:
+/// - Its fault had no effect.
+/// - No send was acknowledged.
+/// - A guarantee was undecided.
+/// - Some records could not be checked.
+///
 /// Requires: `outcome` was judged with Judged::kAll.
 RunHarm harm_of(const Outcome& outcome, KafkaVersion release);
 

@@ -67,8 +67,8 @@ struct AimedKind {
     std::string_view errors = {};
 };
 
-/// The faults for copies (instances) of the application. If there are several copies, a long pause
-/// or network partition turns one copy into a zombie.
+/// The faults that hit one copy (instance) of the application. A long pause or network partition
+/// can turn this copy into a zombie: it keeps running after other copies have taken over its work.
 constexpr AimedKind kFaultsOfCopies[] = {
     {AimedAct::kCrash, AimedSpan::kOnce},
     {AimedAct::kPause},
@@ -157,8 +157,8 @@ std::vector<AimedMoment> moments_for(AimedFamily family, const checkers::Clients
     for (const AimedApi& api : kAimedApis) {
         const std::string name(api.name);
         if (!seen.requests.contains(name)) continue;
-        // Prefer the count in `steps`, because the last Fetch requests of a session return no
-        // records.
+        // Prefer the count in `steps`, which omits the Fetch requests that returned no records. A
+        // session ends with many such requests, and a fault at that point would test nothing.
         const std::int64_t times =
             (seen.steps.contains(name) ? seen.steps : seen.requests).at(name);
         moments.push_back({&api, {.request = name}, times});
@@ -178,7 +178,9 @@ bool is_possible(AimedFamily family, const AimedKind& kind, const AimedApi& api,
                  const checkers::ClientsSummary& seen) {
     if (family == AimedFamily::kBroker) return !brokers_for(api, seen).empty();
     if (kind.fate == fault::Message::Fate::kError) return !errors_for(kind, api, seen).empty();
-    // A delayed request can end or join the next transaction, unless the client implements KIP-890.
+    // Do not delay the requests of a transactional application. Unless the client implements
+    // KIP-890, a delayed request can end or join the next transaction, through no fault of the
+    // application.
     const bool is_late =
         kind.act == AimedAct::kRequests && kind.fate == fault::Message::Fate::kHold;
     return !is_late || seen.transactions.empty();
@@ -216,8 +218,8 @@ std::optional<AimedChoice> choice_for(AimedFamily family, const FaultAims& aims,
     }
     const auto often = cycle_of(family, of_data, aims);
     const auto seldom = cycle_of(family, of_others, aims);
-    // Every fourth turn targets a request that moves no data. The offset makes each fault family do
-    // this in a different session.
+    // In every fourth session, the fault starts at a request that transfers no records or offsets.
+    // Adding `family` to the seed makes each family of faults do this in a different session.
     const std::uint64_t turn = seed + static_cast<std::uint64_t>(family);
     if (turn % 4 == 3 && !seldom.empty()) return seldom[turn / 4 % seldom.size()];
     if (often.empty()) return std::nullopt;
@@ -287,8 +289,8 @@ Plan with_aimed_faults(Plan plan, const FaultAims& aims) {
         } else if (choice->kind->act == AimedAct::kCutFromNodes) {
             target = name_of_copy(static_cast<std::int32_t>(random.between(1, plan.app->copies)));
         }
-        // Avoid the last occurrences of the request, because another session may send fewer
-        // requests.
+        // Choose the occurrence of the request that starts the fault. Avoid the last eighth of the
+        // occurrences, because this session may send fewer requests than the observed session did.
         EventPattern when = choice->moment.when;
         const std::int64_t times = std::max<std::int64_t>(choice->moment.times, 1);
         when.nth = static_cast<std::uint64_t>(random.between(1, times - times / 8));

@@ -11,9 +11,12 @@
 
 namespace assize::scenarios {
 
-/// The durations of faults in seconds. The four longest exceed these client defaults, in order:
-/// request.timeout.ms and session.timeout.ms; transaction.timeout.ms; Java's delivery.timeout.ms;
-/// librdkafka's delivery.timeout.ms.
+/// The durations of faults in seconds. The four longest are chosen to exceed default timeouts of
+/// the clients:
+/// - 48 s exceeds request.timeout.ms and session.timeout.ms.
+/// - 70 s exceeds transaction.timeout.ms.
+/// - 130 s exceeds Java's delivery.timeout.ms.
+/// - 320 s exceeds librdkafka's delivery.timeout.ms.
 inline constexpr std::array<std::int64_t, 7> kFaultSeconds = {1, 4, 12, 48, 70, 130, 320};
 
 /// The requests that the application was observed to send, and the maximum duration of a fault.

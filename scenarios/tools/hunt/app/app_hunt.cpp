@@ -20,11 +20,12 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kSecondInNs = 1'000'000'000;
-/// The longest fault lasts the time budget divided by this number. If no budget is given,
-/// kUsualBudgetSeconds is used instead.
+/// A fault may last for at most the time budget divided by kBudgetsForFault. If the user gave no
+/// budget, kUsualBudgetSeconds counts as the budget.
 constexpr std::int64_t kBudgetsForFault = 6;
 constexpr std::int64_t kUsualBudgetSeconds = 300;
-/// A plan is reliable if it fails in this many of the kConfirmingSessions sessions.
+/// After shrinking, a plan is run kConfirmingSessions times. The plan counts as reliable if it
+/// fails in at least this many of these sessions.
 constexpr std::int64_t kReliableSessions = 8;
 constexpr int kNothingRanStatus = 4;
 constexpr int kUndecidedStatus = 2;
@@ -63,7 +64,8 @@ private:
     std::int64_t first_ns_ = 0;    // The duration of the first session.
     std::int64_t longest_ns_ = 0;  // The duration of the longest session.
     std::uint64_t next_ = 0;
-    /// The number of seeds up to and including the highest seed whose session has ended.
+    /// The number of seeds that the hunt has covered so far. It is counted from the first seed to
+    /// the highest seed whose session has ended.
     std::int64_t seeds_ = 0;
     /// The jobs that were cancelled to make room for shrinking, and must be started again.
     std::deque<std::uint64_t> postponed_;
@@ -76,7 +78,8 @@ ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(optio
         Plan plan = options_.hunt.source.plan(seed);
         return aims_ ? with_aimed_faults(std::move(plan), *aims_) : plan;
     };
-    // describe() calls the callback instead, once the failure has been fully described.
+    // Findings must not call this callback. describe() calls the original callback later, when the
+    // description of the failure is complete.
     hunt_.on_new_kind = nullptr;
     result().sessions.emplace();
 }
@@ -176,7 +179,7 @@ std::optional<std::uint64_t> ApplicationHunt::next_job() {
         return job;
     }
     if (next_ < replays_) return next_++;
-    // The number of earlier sessions in all shards.
+    // Count the sessions that come before this session, including the sessions of other shards.
     const std::uint64_t before = seed_of(next_) - hunt_.seed;
     if (limits.runs && std::cmp_greater_equal(before, *limits.runs)) return std::nullopt;
     return next_++;
@@ -194,7 +197,8 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
         findings_.add_replayed(hunt_.corpus[session->job], outcome);
     } else {
         findings_.add_fresh(seed_of(session->job), outcome);
-        // Sessions end in any order, and some are cancelled.
+        // Derive the count from the highest job number, because sessions end in any order and some
+        // are cancelled.
         seeds_ = std::max(seeds_, static_cast<std::int64_t>(session->job - replays_ + 1));
         result().parts.front().runs = seeds_;
     }
@@ -204,8 +208,8 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     const FailureKind* kind =
         outcome.failures.empty() ? nullptr : find_kind(kinds, outcome.failures.front());
     if (!hunt_.shrink || !kind || kind->was_known) return;
-    // A plan that fails only sometimes is of little use, so try to get a better plan from this
-    // session.
+    // Shrink this session's plan if the failure has not been shrunk yet. Also shrink it if the
+    // saved plan fails only sometimes and time remains, because the new plan may be more reliable.
     const bool is_worth_it =
         kind->failed_tries < kReliableSessions && left_ns() > session->wall_ns * 3;
     if (kind->tries == 0 || is_worth_it)

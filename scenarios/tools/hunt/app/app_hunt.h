@@ -9,9 +9,11 @@
 namespace assize::scenarios {
 
 struct AppHuntOptions {
-    /// The general options. `source.plan` must return plans that have `app`, without the faults
-    /// that the hunt adds. `workers` is the number of concurrent sessions. `shrink` is never
-    /// called, and only enables shrinking. `ranks` is not used.
+    /// The options that all hunts have. Some fields have a special meaning here:
+    /// - `source.plan` must return plans that have `app`. The hunt adds its own faults later.
+    /// - `workers` is the number of concurrent sessions.
+    /// - `shrink` enables shrinking if it is set, but the function is never called.
+    /// - `ranks` is not used.
     HuntOptions hunt;
     SessionPool::Options sessions;
     /// The rest of the command line after "assize serve PLAN", such as " --strict -- python3
@@ -19,8 +21,8 @@ struct AppHuntOptions {
     std::string serve_rest;
 };
 
-/// The reason why the hunt cannot start. It comes from the first session, which has no added
-/// faults.
+/// The reason why the hunt cannot start. The hunt finds such a problem in its first session, which
+/// runs the application without added faults.
 struct NoHunt {
     std::string why;
     int exit_status;

@@ -74,11 +74,11 @@ private:
 };
 
 /// Summarizes a session for a hunt. The signature of a failure consists of the guarantee and a hash
-/// of the scenario's name and title, so that several applications can share a corpus.
+/// of the scenario's name and title. The hash lets several applications share a corpus.
 ///
-/// In two cases the application is not blamed, and the session is undecided: if a known cause in
-/// Kafka violated a guarantee, or if the application stopped making progress after an error that
-/// allows it to give up.
+/// The application is not blamed in the following cases, and the session is undecided:
+/// - A known cause in Kafka violated a guarantee.
+/// - The application stopped making progress after an error that allows it to give up.
 Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits);
 
 /// Returns kind_in_words() for each fault that started and had an effect.

@@ -16,18 +16,18 @@ struct TriedPlan {
     std::int64_t sessions = 0;
     std::int64_t failed = 0;  // The number of sessions that had the failure that is being shrunk.
     std::shared_ptr<HuntedSession> example = {};  // One of the failed sessions.
-    /// For a plan with several faults, the number of sessions that passed when each fault was tried
-    /// alone.
+    /// Used if the plan needs several faults. Each fault was also tried alone, and passed in at
+    /// least this many sessions.
     std::int64_t held_alone = 0;
 };
 
 struct SessionTrials {
     /// Runs up to `tries` more sessions for each plan. It may stop early if the time is up. It may
-    /// also stop once one plan has failed in all its tries and every earlier plan has passed at
-    /// least once.
+    /// also stop when it has found a winner. A plan wins if it failed in all `tries` sessions, and
+    /// each plan before it in `plans` passed at least once.
     std::function<void(std::vector<TriedPlan>& plans, int tries)> run;
-    /// Returns true if there is time for `rounds` consecutive sessions that each take as long as
-    /// `like.example`.
+    /// Returns true if there is time to run `rounds` sessions one after another. The duration of a
+    /// session is estimated from `like.example`.
     std::function<bool(const TriedPlan& like, int rounds)> has_time;
     int at_once = 1;
 };

@@ -59,8 +59,8 @@ public:
     }
 
 private:
-    /// A message in transit. No call blocks on a transfer, because the transfer never completes if
-    /// the other rank has died.
+    /// A message in transit. This class never waits for a transfer to complete, because it would
+    /// wait forever if the other rank has died.
     struct Transfer {
         std::string bytes;
         MPI_Request request = MPI_REQUEST_NULL;

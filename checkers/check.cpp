@@ -119,8 +119,8 @@ CheckerSet::CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions opt
             const PartitionHistory& history = run_.partition_history();
             return history.log_of_leader(partition, model::LeaderEpoch(epoch)).epoch_at(offset);
         });
-    // The white box tracks the internal state of the nodes. It subscribed to the trace first, so it
-    // sees each event before this object does.
+    // The WhiteBox, which tracks the internal state of the nodes, has already subscribed to the
+    // trace. It therefore sees each event before this CheckerSet does.
     trace_.subscribe(*this);
     add_checkers();
 }

@@ -37,7 +37,7 @@ public:
         std::int64_t offset;
         sim::EventId line;
     };
-    /// A crash, pause or shutdown of one copy (instance) of the application.
+    /// A crash, pause or shutdown of one instance of the application.
     struct Stop {
         Moment moment;
         std::string what;  // "app-1 crashed"

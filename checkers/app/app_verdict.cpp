@@ -200,7 +200,8 @@ Answer answer_for(const Side& side, const Delivery& delivery, Comparison& found,
     } else if (const std::string& doubt = found.*side.doubt; !doubt.empty()) {
         property.status = Status::kUndecided;
         property.summary = fmt::format("delivery to {}: {}", target, doubt);
-        // A default delivery changes the exit code only if the delivery is violated.
+        // A delivery that the scenario does not declare (`is_default`) must not change the exit
+        // code merely because it is undecided. So mark it as not promised.
         if (delivery.is_default) property.promise = Promise::kNone;
         answer.urgency = !is_asked ? 0 : delivery.is_default ? 3 : 5;
         if (is_asked && delivery.is_default) sum.causes.push_back("undecided: " + doubt);

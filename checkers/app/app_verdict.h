@@ -7,9 +7,11 @@
 
 namespace assize::checkers::app {
 
-/// Adds app.at-least-once and app.at-most-once to the verdict of a session, with their impacts,
-/// summaries and missing checks. Then recomputes the overall result. A delivery guarantee becomes
-/// undecided if it depends on an application that was not checked.
+/// Adds app.at-least-once and app.at-most-once to the verdict of a run with real clients, together
+/// with their impacts, summaries and missing checks. Then recomputes the overall result.
+///
+/// The cluster's own delivery guarantees, such as exactly-once, also depend on the application.
+/// They become undecided unless the checks of the application passed.
 /// Requires: `verdict` is the result of CheckerSet::finish() for `run`.
 void add_app_verdict(const AppSetup& setup, const AppHistory& history, const RunState& run,
                      Verdict& verdict);

@@ -77,9 +77,10 @@ sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
     return stalled;
 }
 
-/// Returns true if the client that started `work` is still running. If the client has lost its
-/// connection, we cannot see whether the client hangs or has exited. We then assume that it hangs
-/// if its command still runs and the command has made no other progress since then.
+/// Returns true if the client that started `work` is still running. If the cluster has closed the
+/// client's connection, we cannot see whether the client hangs or has exited. We then assume that
+/// the client hangs if the user's command is still running, and has made no progress since `work`
+/// last advanced.
 bool ClientProgress::still_runs(const UnfinishedWork& work, Command command) const {
     const auto found = connections_.find(work.origin.socket);
     if (found == connections_.end()) return false;
@@ -95,8 +96,9 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
         const UnfinishedWork& work = waiting.work;
         if (!still_runs(work, command)) continue;
         sim::Instant since = std::max(waiting.seen_first, work.advanced.at);
-        // A copy of the application is one program, so its consumer may be waiting for its producer
-        // or for a job that the copy reports. Any such progress restarts the wait.
+        // One instance of the application (a `copy`) is a single program. Its consumer may be
+        // waiting for its producer, or for other work that appears in the application's report
+        // file. Progress in any of these therefore resets the idle time.
         if (work.origin.copy > 0) {
             since = std::max({since, progress_of(work.origin.copy), progress_of(0)});
         }
@@ -122,8 +124,9 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
     verdict.witness = work.witness;
     verdict.witness.push_back({work.advanced.event, "its last step"});
     keep_few(verdict.witness);
-    // Add the end of the last fault to the witness, unless it would become the last step. A
-    // timeline would mark the last step as the violation.
+    // Add the end of the last fault to the witness (the list of events that shows the violation).
+    // Skip this event if it would come last, because the printed timeline marks the last event as
+    // the violation.
     if (healed_by_ < work.advanced.event || verdict.witness.empty() ||
         healed_by_ >= verdict.witness.back().event) {
         return;

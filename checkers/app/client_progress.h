@@ -16,7 +16,8 @@ namespace assize::checkers::app {
 /// The sender of a request.
 struct RequestOrigin {
     std::string client = {};  // The name of the client in reports.
-    /// The number of the application's copy, starting at 1. It is 0 for all other clients.
+    /// The instance of the application that sent the request, numbered from 1. The value is 0 if
+    /// the client does not belong to such an instance.
     std::int32_t copy = 0;
     std::uint32_t socket = 0;
 };
@@ -32,13 +33,13 @@ struct UnfinishedWork {
     bool is_certain = true;  // False if a correct client may leave this work unfinished.
 };
 
-/// Checks app.progress: on a healthy cluster, the unfinished work of every running real client must
-/// advance. The cluster is healthy while it is not impaired and no fault is active. Faults of the
-/// application count too.
+/// Checks the guarantee app.progress: on a healthy cluster, the unfinished work of every running
+/// real client must advance. The cluster is healthy if it was not impaired at the last call of
+/// observe(), and no fault is active in the cluster or in the application.
 /// Units: all times are virtual time.
 class ClientProgress {
 public:
-    // --- The cluster.
+    // --- Changes in the health of the cluster.
 
     void on_fault_began(std::int64_t fault) { faults_.insert(fault); }
     void on_fault_ended(std::int64_t fault, Moment now);
@@ -48,13 +49,14 @@ public:
     void on_request(const RequestOrigin& origin);
     enum class ClosedBy : bool { kClient, kCluster };
     void on_closed(std::uint32_t socket, ClosedBy by);
-    /// Forgets the work of a copy that has crashed or exited.
+    /// Forgets the work of the application instance number `copy`, which has crashed or exited.
     void on_copy_ended(std::int32_t copy);
     /// Notes that a client has written, fetched or committed something new.
     void on_progress(sim::Instant now, std::int32_t copy = 0);
 
-    /// Call observe() periodically with all unfinished work.
     enum class Cluster : bool { kImpaired, kWhole };
+    /// Updates the health of the cluster and the list of all unfinished work. Must be called
+    /// periodically.
     void observe(sim::Instant now, Cluster cluster, const std::vector<UnfinishedWork>& all);
 
     /// Returns how long the cluster has been healthy without any client making progress.
@@ -62,10 +64,10 @@ public:
 
     // --- The end of the session. A client that exits by itself never counts as stuck.
 
-    /// Marks unfinished work as stuck if it has not advanced for `patience`. The work is taken from
-    /// the last call of observe(). Call stop() before the clients are stopped. Only the first call
-    /// has an effect.
     enum class Command : bool { kNone, kRuns };
+    /// Marks the unfinished work from the last observe() as stuck if it has not advanced for
+    /// `patience`. `command` says whether the user's command is still running. Call this function
+    /// before the clients are stopped. Only the first call has an effect.
     void stop(sim::Instant now, sim::Duration patience, Command command);
     /// Records that the whole application is stuck. `lacks` describes the unfinished work.
     void give_up(std::string lacks) { lacks_ = std::move(lacks); }
@@ -76,7 +78,9 @@ private:
     struct Waiting {
         UnfinishedWork work;
         sim::Instant seen_first;
-        sim::Duration idle = sim::Duration::zero();  // stop() sets this field and the next field.
+        /// How long the work had not advanced when stop() was called: in total, and while the
+        /// cluster was healthy.
+        sim::Duration idle = sim::Duration::zero();
         sim::Duration idle_while_healthy = sim::Duration::zero();
     };
     struct Connection {
@@ -92,13 +96,15 @@ private:
     sim::EventId last_fault_end_{0};
     std::optional<sim::Instant> healthy_since_;
     std::set<std::string> clients_;
-    /// The connections, except for those that a client has closed.
+    /// The connections, by socket. A connection is removed when the client closes it, but not when
+    /// the cluster closes it.
     std::map<std::uint32_t, Connection> connections_;
-    /// The time of the last progress, by copy of the application.
+    /// The time of the last progress of each application instance (see RequestOrigin::copy).
     std::map<std::int32_t, sim::Instant> progress_;
     std::map<std::string, Waiting> waiting_;  // By UnfinishedWork::key.
 
-    std::optional<sim::Duration> patience_;  // stop() sets this field and the next three fields.
+    /// stop() sets `patience_`, `healed_by_`, `stuck_` and `doubtful_`.
+    std::optional<sim::Duration> patience_;
     sim::EventId healed_by_{0};
     std::vector<Waiting> stuck_;
     std::vector<Waiting> doubtful_;

@@ -74,15 +74,19 @@ private:
 
 /// Counts of the inputs that share one identity.
 struct Demand {
-    std::int64_t sends = 0;   // The sends that may have been readable.
-    std::int64_t due = 0;     // The number of these sends that must have an output.
-    std::int64_t copies = 0;  // The copies that a consumer may have received.
-    bool is_certain = true;   // True if the final read found all of these sends.
+    /// The number of sends whose record a consumer may have been able to read.
+    std::int64_t sends = 0;
+    std::int64_t due = 0;  // How many of `sends` must have an output by the end of the run.
+    /// The number of records that a consumer may have received. A send that was written twice
+    /// counts twice.
+    std::int64_t copies = 0;
+    bool is_certain = true;  // True if the final read found all of these sends.
 };
 
 Demand demand_of(Items inputs, const Deadline& deadline) {
     Demand demand;
-    // The last counted copy. All copies of one send are adjacent in `inputs`.
+    // The input that was counted last. A send that was written at several offsets has adjacent
+    // entries in `inputs`, and must be counted only once.
     const Item* counted = nullptr;
     for (const Item& each : inputs) {
         demand.copies += each.presence <= Presence::kCut ? 1 : 0;
@@ -128,11 +132,13 @@ public:
     }
 
 private:
-    /// Several deliveries can write to the same topic. A Share is the number of outputs with one
-    /// identity that belong to the other deliveries.
+    /// Several deliveries (flows of records through the application) can write to the same topic.
+    /// For one record identity, a Share gives the range of how many outputs belong to the other
+    /// deliveries.
     struct Share {
-        /// The lower bound. It counts only the deliveries that are listed before the current
-        /// delivery. Otherwise two deliveries would report the same lost output.
+        /// The minimum number of outputs. Only the deliveries that are listed before the current
+        /// delivery contribute to it. If all deliveries contributed, two of them would report the
+        /// same lost output.
         std::int64_t least = 0;
         std::int64_t most = 0;
     };
@@ -157,8 +163,9 @@ private:
     void add_share_of(const Delivery& other, const std::vector<Delivery>& all) {
         if (other.to.empty() || other.to != delivery_.to || other.from == delivery_.from) return;
         if (!sources_.insert(other.from).second) return;
-        // The other delivery may have the same input records as this delivery. This happens if it
-        // starts from accepted IDs, or if both input topics are in one chain.
+        // `other` may have the same input records as this delivery. This happens if its inputs are
+        // the IDs that the application reported as accepted, or if records flow from one of the two
+        // input topics to the other.
         const bool is_separate = !other.from.empty() &&
                                  !leads_to(other.from, delivery_.from, all) &&
                                  !leads_to(delivery_.from, other.from, all);
@@ -192,7 +199,8 @@ private:
         std::int64_t allowed = demand.copies + share.most;
         if (delivery_.from.empty()) {
             allowed = std::max<std::int64_t>(1, share.most);
-            // A repetition can be detected even if the application wrote no report.
+            // If the application reported no accepted IDs, assume that each output has one input.
+            // Repeated outputs can then still be detected.
             if (arrived > (lacks_report() ? 0 : allowed)) demand.sends = 1;
         }
         if (demand.sends == 0) {
@@ -228,6 +236,7 @@ private:
         if (!first || one.outputs[1].event < first->outputs[1].event) first = std::move(one);
     }
 
+    /// Counts a violation if an output was produced from an input whose transaction was aborted.
     /// Requires: At least one output was readable, and no input was readable.
     void add_if_aborted(Items inputs, Items outputs) {
         CHECKER_ASSERT(std::ranges::any_of(outputs, was_readable), "an output was readable");
@@ -363,7 +372,8 @@ Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
     const auto found = std::ranges::find_if(lost.outputs, [&](const Item& each) {
         if (!each.send.known()) return false;
-        // A send with acks=0 has no guarantee, and a transactional send may have been aborted.
+        // Do not blame the cluster for a send with acks=0, which has no guarantee. A transactional
+        // send counts only if the producer was told that its transaction committed.
         const state::Send send = traffic.book.sends().at(each.send);
         return send.acks != 0 && traffic.book.record_index().is_lost(each.send) &&
                (send.transaction == state::kNoNumber ||

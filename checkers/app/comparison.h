@@ -15,7 +15,7 @@ struct Case {
     std::vector<Item> outputs;
 };
 
-/// The result of one delivery.
+/// The result of comparing the inputs of a Delivery with its outputs.
 struct Comparison {
     DeliverySummary summary;  // The causes in the summary are not filled in.
     /// The first lost input. Inputs that the application lost take priority.

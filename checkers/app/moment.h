@@ -4,7 +4,7 @@
 
 namespace assize::checkers::app {
 
-/// A time in a session, together with the last event up to that time.
+/// A point in virtual time, together with the last event up to that time.
 struct Moment {
     sim::Instant at = sim::Instant::origin();
     sim::EventId event{0};

@@ -144,8 +144,9 @@ private:
     }
 
     std::string why_unsent() {
-        // Assize reads each report line with a short delay. The trace can therefore show that a
-        // copy of the application stopped before it shows the last lines that the copy wrote.
+        // Assize reads the application's report file with a short delay. In the trace, the last
+        // lines that an instance of the application wrote can therefore appear after that instance
+        // stopped.
         constexpr sim::Duration kMoment = sim::Duration::seconds(1);
         const AppHistory& history = traffic_.history;
         const sim::Instant at =
@@ -173,7 +174,8 @@ private:
                "accept a record only after its acknowledgement";
     }
 
-    /// `commit` is the first commit of an offset past the input, or kNoEvent.
+    /// Returns the likely reason why the application produced no output for the input. `commit` is
+    /// the first commit of an offset past the input, or kNoEvent.
     std::string why_passed(sim::EventId commit) {
         verdict_.observed = commit == kNoEvent ? "none until the end of the application"
                                                : "none, and an offset past it is committed";
@@ -209,8 +211,8 @@ private:
             stop->what, advice, kGuess);
     }
 
-    /// Returns the first commit of an offset past the input. Also records the next commit that has
-    /// a different offset.
+    /// Adds the first commit of an offset past the input to the witness, and returns that commit,
+    /// or kNoEvent if there is none. Sets `next_commit_` to the next commit of a different offset.
     sim::EventId add_commit() {
         const std::vector<std::uint32_t> groups = traffic_.groups_of(delivery_);
         if (input_.partition == kNoNumber || !traffic_.is_committed(input_, groups))
@@ -289,7 +291,8 @@ private:
                                                 : "a transaction with outputs and offsets");
     }
 
-    /// Returns true if the output is in a transaction.
+    /// Adds the output to the witness. If a transaction marker follows the output, adds the marker
+    /// too and returns true.
     bool add_output(const Item& output, std::string_view which) {
         step(output.event, fmt::format("{} {}", which, delivery_.to.empty() ? "time" : "copy"));
         if (output.written == kNoNumber || batch_of(output).closed_by == kNoNumber) return false;
@@ -300,7 +303,8 @@ private:
 
     // --- Helpers for both losses and repetitions.
 
-    /// Returns null if no copy of the application stopped between the two events.
+    /// Returns the first crash, pause or shutdown of an application instance between the two
+    /// events, or null if there was none.
     const AppHistory::Stop* first_stop_between(sim::EventId after, sim::EventId before) const {
         for (const AppHistory::Stop& each : traffic_.history.stops()) {
             if (each.moment.event > after && each.moment.event < before) return &each;

@@ -99,8 +99,9 @@ std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& 
                 item.partition = at.partition;
                 item.written = at.written;
                 item.offset = at.offset;
-                // A report line cannot distinguish a deleted topic from a new topic with the same
-                // name.
+                // The application's report names a topic only by its name. If a topic was deleted
+                // and created again, use the newest partition with that name for the records of
+                // both topics.
                 const std::uint32_t latest = book.find_partition(book.partition_name(at.partition));
                 if (!delivery.group.empty()) item.identity = identity_of_place(latest, at.offset);
                 items.push_back(item);
@@ -117,8 +118,9 @@ Presence Traffic::presence_of(const state::RecordLocation& location) const {
     const bool was_read = location.final_read != state::kNoEvent;
     if (fate == state::TransactionFate::kAborted) return Presence::kAborted;
     if (fate == state::TransactionFate::kOpen) {
-        // The marker of a committed transaction may be missing if no coordinator is available, or
-        // if records were deleted.
+        // The transaction has no marker, but it may still have committed. The marker can be missing
+        // because no coordinator is available, or because records were deleted. So treat the record
+        // as aborted only if the cluster recovered and the final read reached the record.
         return was_read && !run.healing().has_failed() ? Presence::kAborted : Presence::kUnknown;
     }
     if (was_read) return Presence::kPresent;

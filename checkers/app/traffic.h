@@ -13,23 +13,26 @@
 
 namespace assize::checkers::app {
 
-/// A delivery guarantee that the application gives.
+/// A flow of records through the application, from inputs to outputs, and the guarantee that the
+/// application gives for this flow.
 struct Delivery {
-    /// The input topic. If empty, the inputs are the IDs that were reported as accepted.
+    /// The input topic. If this name is empty, the inputs are the record IDs that the application
+    /// lists as accepted in its report file.
     std::string from;
     /// The output topic. If empty, the outputs are the records that `group` reports as processed.
     std::string to;
     std::string group = {};
     bool at_least_once = true;
     bool at_most_once = true;
-    /// True if the delivery was inferred from the report instead of declared in the scenario.
+    /// True if the scenario does not declare this delivery, and Assize inferred it from the
+    /// application's report file.
     bool is_default = false;
 };
 
 struct AppSetup {
     std::vector<Delivery> deliveries = {};
-    /// The part of a record that identifies it, by topic, for example "key" or "json:order.id".
-    /// Messages show this text.
+    /// For each topic, the part of a record that identifies the record, for example "key" or
+    /// "json:order.id". The text is used in messages to the user.
     std::map<std::string, std::string> identities = {};
     /// The simulated consumers and groups. They are not part of the application.
     std::set<std::string> simulated_consumers = {};
@@ -38,9 +41,10 @@ struct AppSetup {
     std::set<std::string> partly_fed = {};
 };
 
-/// The state of a record at the end of the run, for a reader with read_committed.
+/// Whether a consumer with isolation.level=read_committed can read a record at the end of the run.
 enum class Presence : std::uint8_t {
-    kPresent,    // The record is readable. Every report line also has this state.
+    /// The record is readable. A line of the application's report file always counts as present.
+    kPresent,
     kDeleted,    // The record was readable until retention, compaction or a request deleted it.
     kUnknown,    // The record may be readable, but the final read did not reach it.
     kCut,        // A leader wrote the record, and a truncation removed it.
@@ -48,12 +52,14 @@ enum class Presence : std::uint8_t {
     kUnwritten,  // The record was sent but is not in any log.
 };
 
-/// An input or an output of a delivery. An item is a record at one offset, a send that has no
-/// offset, or a line of the report.
+/// An input or an output of the application. An item is a record at one offset, a send that has no
+/// offset, or a line of the application's report file.
 struct Item {
     static constexpr std::int64_t kNoIdentity = -1;
 
-    /// An identity number from AppHistory. For a group, it encodes the partition and the offset.
+    /// The number that matches an input with its outputs. Normally the number comes from
+    /// AppHistory. If the Delivery names a group, the number encodes the record's partition and
+    /// offset.
     std::int64_t identity;
     Presence presence;
     sim::EventId event;  // The start of the send, or the event of the report line.

@@ -229,7 +229,8 @@ Guarantee Contract::of(Property property) const {
         auto of_group = guarantee_for_group(property, setup_, consumer.membership->group);
         if (of_group && of_group->is_promised()) return std::move(*of_group);
         // Exactly-once is mainly about pipelines, and orderly handover is about groups. For these
-        // guarantees, the result for the group replaces the result for the producers.
+        // two guarantees, the group's settings decide whether Kafka gives the guarantee, and the
+        // producers' settings do not.
         const bool is_subject =
             property == Property::kExactlyOnce || property == Property::kOrderlyHandover;
         const bool is_of_offsets =

@@ -51,7 +51,9 @@ struct CaveatInfo {
     std::string_view workaround;
     std::string_view scenario;  // The name of a scenario in the library that shows the caveat.
 
-    std::optional<CausePlace> cause_in = {};  // Set for every kKafkaBug, and for some limits.
+    /// Whether the cause is in the nodes, in the client or in both. Set for every caveat of the
+    /// kind kKafkaBug, and for some of the kind kLimit.
+    std::optional<CausePlace> cause_in = {};
     /// Describes what the client does, as the rest of a sentence that starts with "the Java
     /// client". Empty if `cause_in` is kNodes.
     std::string_view client_does = {};

@@ -10,8 +10,8 @@ namespace assize::checkers {
 /// docs/applications.md.
 /// Invariant: records = once + repeated + lost + behind + unchecked.
 struct DeliverySummary {
-    /// The input topic. Empty if the application has no input topic. In that case, the application
-    /// reports the ID of each input that it has accepted.
+    /// The name of the input topic, or an empty string if the application has no input topic. Such
+    /// an application instead reports the ID of each input that it has accepted.
     std::string from;
     std::string to;  // The output topic. If it is empty, `group` only had to process the records.
     std::string group;      // group.id
@@ -19,8 +19,9 @@ struct DeliverySummary {
     std::int64_t records = 0;
     std::int64_t once = 0;
     std::int64_t repeated = 0;
-    std::int64_t lost = 0;  // For a group, these are the skipped records.
-    /// Records that the application might have delivered if it had run longer.
+    /// Records that have no output. If `to` is empty, these are the records that `group` skipped.
+    std::int64_t lost = 0;
+    /// Records that have no output yet, but might have got one if the application had run longer.
     std::int64_t behind = 0;
     /// Records that were deleted, could not be read at the end, or could not be identified.
     std::int64_t unchecked = 0;

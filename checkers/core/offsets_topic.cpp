@@ -25,7 +25,7 @@ void OffsetsTopic::on_event(const Events& event) {
 std::string OffsetsTopic::partition_of(std::string_view group) const {
     if (partitions_ == 0) return "";
     const std::int64_t hash = hash_of_text(group);
-    // Kafka's Utils.abs also maps INT32_MIN to 0.
+    // Match Kafka's Utils.abs(), which returns 0 for INT32_MIN.
     const std::int64_t distance = hash == INT32_MIN ? 0 : std::abs(hash);
     return fmt::format("{}-{}", name_, distance % partitions_);
 }

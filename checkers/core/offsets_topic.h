@@ -21,8 +21,8 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns a partition name such as "__consumer_offsets-12". Returns an empty string if the
-    /// topic has no partitions yet.
+    /// Returns the partition that stores the state of `group`, such as "__consumer_offsets-12".
+    /// Returns an empty string if the topic has no partitions yet.
     std::string partition_of(std::string_view group) const;
 
 private:

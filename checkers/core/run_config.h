@@ -41,7 +41,7 @@ struct TopicSetup {
 
 struct ProducerSetup {
     std::string name;        // The name of the process, such as "producer-1".
-    std::int32_t acks = -1;  // 0, 1, or -1 for all.
+    std::int32_t acks = -1;  // 0, 1 or -1. The value -1 means acks=all.
     std::int64_t retries = 2147483647;
     std::int32_t max_in_flight = 5;
     bool enable_idempotence = false;
@@ -102,7 +102,8 @@ struct ConsumerSetup {
     std::string name;  // The name of the process, such as "consumer-1".
     std::vector<std::string> topics = {};
     bool from_earliest = true;  // True for auto.offset.reset=earliest, and false for latest.
-    /// Unset if the consumer uses assign().
+    /// The consumer's group settings. std::nullopt if the consumer uses assign() instead of a
+    /// group.
     std::optional<MembershipSetup> membership = std::nullopt;
     bool reads_committed = false;  // isolation.level
     bool rebootstraps = true;      // metadata.recovery.strategy
@@ -160,8 +161,9 @@ struct NodeSetup {
     /// The settings of each topic with this node's defaults applied. Empty if the node has no
     /// settings of its own.
     std::vector<TopicSetup> topics = {};
-    /// The timeouts that the node must enforce on time. Unset if the scenario configures the speed
-    /// of the node's disk or processor, because the node may then act arbitrarily late.
+    /// The timeouts that the checkers expect the node to enforce without delay. std::nullopt if the
+    /// scenario configures the speed of the node's disk or processor, because the node may then act
+    /// arbitrarily late.
     std::optional<NodeTimeouts> timeouts = std::nullopt;
 
     bool operator==(const NodeSetup&) const = default;
@@ -211,7 +213,8 @@ struct RunConfig {
     bool elr = true;                       // eligible.leader.replicas.version >= 1 (KIP-966)
     std::int32_t transaction_version = 2;  // transaction.version
     bool verifies_transactions = true;     // transaction.partition.verification.enable
-    std::string reader = std::string(kFinalReader);  // The consumer that performs the final read.
+    /// The name of the consumer that reads all partitions at the end of the run.
+    std::string reader = std::string(kFinalReader);
     /// The calendar date at which the run starts, as the time since 1 January 2026.
     sim::Duration date_shift = sim::Duration::zero();
     bool has_real_clients = false;  // Real clients emit no events about their groups.

@@ -40,7 +40,9 @@ struct ImpactTotal {
     /// The guarantee whose verdict explains the impact. Empty if there is no such guarantee.
     std::string property = {};
     std::string sentence = {};  // The explanation of the impact, if no guarantee explains it.
-    std::string group = {};     // The group or pipeline whose records are counted, or empty.
+    /// The group or pipeline whose records are counted. An empty string if the total is not about
+    /// one group or pipeline.
+    std::string group = {};
 };
 
 /// The sends that failed with one particular error.
@@ -179,8 +181,8 @@ struct ClientOutage {
     /// For example, "orders-0". The topic name if the producer had not chosen a partition yet.
     std::string partition;
     std::string cause;  // A sentence that explains the outage. Never empty.
-    /// The state of the cluster that explains most of the outage. Empty if the outage has a
-    /// different cause.
+    /// The state of the cluster that explains most of the outage. std::nullopt if no OutageKind
+    /// explains the outage.
     std::optional<OutageKind> kind = std::nullopt;
 
     sim::Duration length() const { return span.length(); }

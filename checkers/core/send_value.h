@@ -20,8 +20,9 @@ struct SendValue {
 /// different texts never identify the same send.
 std::optional<SendValue> parse_send_value(std::string_view text);
 
-/// Returns true if `run` is a series of send_invoked or send_ended events whose values can all be
-/// parsed. The values in such a series have the same producer and consecutive numbers.
+/// Returns true if the event `run` stands for a series of send_invoked or send_ended events, and
+/// parse_send_value() accepts all their values. The values in such a series have the same producer
+/// and consecutive numbers.
 bool is_run_of_sends(const sim::Event& run);
 
 }  // namespace assize::checkers

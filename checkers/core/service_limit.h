@@ -40,8 +40,8 @@ struct ServiceLimit {
 /// The result of checking a run against one limit.
 struct LimitVerdict {
     ServiceLimit limit;
-    /// The measured value, in the unit of the limit. Empty if the run had nothing to measure, which
-    /// makes the run undecided.
+    /// The measured value, in the unit of the limit. If the run had nothing to measure, this field
+    /// is std::nullopt and the run is undecided.
     std::optional<std::int64_t> observed = std::nullopt;
     /// The client, group or records that produced the measured value. If `observed` is empty, the
     /// reason why nothing was measured.

@@ -15,7 +15,8 @@ void add_early_deletions(Observation& seen) {
     for (const std::string& partition : seen.run().partitions()) {
         for (const Deletion& each : seen.run().white_box().retention().of(partition)) {
             if (each.is_due || each.early_because.empty()) continue;
-            // The log start offset advances just before the segment is deleted.
+            // The log start offset advances just before the segment is deleted. Use the earlier of
+            // these two events as the cause.
             const std::uint32_t number = seen.ledger().find_partition(partition);
             const auto* moved = seen.ledger().logs().at(number).deletion_of(each.begin);
             seen.add(Anomalies::all().without(kStuckClients),
@@ -27,8 +28,9 @@ void add_early_deletions(Observation& seen) {
     }
 }
 
-/// The log cleaner measures delete.retention.ms with the broker's wall clock. Any broker may have
-/// been a replica, so the clock jumps of all brokers count.
+/// Finds tombstones that a clock jump may have let compaction remove too early. The log cleaner
+/// measures delete.retention.ms with the broker's wall clock. Any broker may have been a replica,
+/// so the function adds up the clock jumps of all brokers.
 void add_early_tombstones(Observation& seen) {
     if (!seen.wants(kOfMissingTombstones)) return;
     sim::Duration jumps = sim::Duration::zero();
@@ -73,7 +75,8 @@ void add_late_coordinators(Observation& seen) {
     const Healing& healing = seen.run().healing();
     const sim::Duration waited = healing.consumers_awaited_for;
     for (const std::string& group : seen.groups()) {
-        // If the assignment comes just before the wait ends, the group has no time to read.
+        // A group needs this much time to read after it gets its assignment. An assignment that
+        // comes just before Assize stops waiting for the consumers is therefore too late.
         constexpr sim::Duration kTimeToRead = sim::Duration::seconds(10);
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
         const sim::Duration late_by =
@@ -91,8 +94,9 @@ void add_late_coordinators(Observation& seen) {
     }
 }
 
-/// Timestamps can stay invalid after the faults, because healing does not set clocks back.
-/// Source: KIP-937; KIP-1030 for the limit.
+/// Finds producers that are stuck because a clock jump made their timestamps invalid. This can
+/// outlast the faults, because Assize does not set the clocks back when the faults end.
+/// Source: KIP-937; KIP-1030 for the default of message.timestamp.after.max.ms.
 void add_invalid_timestamps(Observation& seen) {
     constexpr sim::Duration kTimestampAfterMax = sim::Duration::seconds(3600);
     for (const std::string& producer : seen.trackers().client_failures.with_invalid_timestamps) {

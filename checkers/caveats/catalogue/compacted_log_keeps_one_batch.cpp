@@ -17,7 +17,8 @@ std::optional<sim::EventId> cleaning_before_copy(const state::Logs& logs,
         std::ranges::find(logs.written(), refusal.batch, &state::WrittenBatch::sent);
     if (refused == logs.written().end()) return std::nullopt;
     const state::Logs::Partition& log = logs.partitions()[refused->partition];
-    // A broker also has to copy the log again after a reassignment or a disk replacement.
+    // The rejecting broker has a copied log if another broker wrote the batch. It also has a copied
+    // log if its replica was created again later, after a reassignment or a disk replacement.
     const bool is_copy = refused->broker != refusal.broker ||
                          refused->written < log.replicas.at(refused->broker).created;
     const auto cleaning = log.cleanings.upper_bound(refused->base);

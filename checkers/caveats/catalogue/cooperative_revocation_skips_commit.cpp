@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A member auto-commits before it joins the group. With the cooperative protocol, the member then
-/// continues to read. It learns which partitions it must revoke only at the end of the rebalance.
+/// Finds records that a member read during a cooperative rebalance and never committed. The member
+/// auto-commits before it rejoins the group, and then continues to read. At the end of the
+/// rebalance, it revokes partitions without committing again.
 void observe_cooperative_revocation_skips_commit(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         if (each->kind != CauseKind::kMovedBeforeCommit) continue;

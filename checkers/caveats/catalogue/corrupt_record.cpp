@@ -20,7 +20,8 @@ void add_corrupt_leaders(Observation& seen) {
         const Cause cause = seen.after_healing(*damage + ", so no follower can copy that record");
         add_impaired(seen, partition, cause);
         if (seen.losses().in_force(partition)->min_isr > 1) add_unwritable(seen, partition, cause);
-        // A pipeline worker must read the output topic before it continues.
+        // A pipeline that writes to this topic is stuck too, because its workers must read their
+        // output topic to restore their state.
         for (const PipelineSetup& pipeline : seen.setup().pipelines) {
             if (pipeline.output == topic_of(partition))
                 add_stuck_group(seen, pipeline.group, cause);
@@ -28,7 +29,8 @@ void add_corrupt_leaders(Observation& seen) {
     }
 }
 
-/// A consumer keeps its preferred read replica after a checksum error (KIP-392).
+/// Finds consumers that are stuck on a corrupt record of a follower. After a checksum error, a
+/// consumer keeps fetching from the same preferred read replica (KIP-392).
 void add_corrupt_followers(Observation& seen) {
     for (const Reader& reader : readers_at_end(seen)) {
         for (const auto& [replica, end] : seen.trackers().client_failures.served_by_followers) {
@@ -49,15 +51,15 @@ void add_corrupt_followers(Observation& seen) {
     }
 }
 
-/// A leader that misses a marker treats the transaction as open, or lets the next marker end the
-/// transaction.
+/// Adds the consequences of a transaction marker that the leader could not read. The leader treats
+/// the transaction as still open, or lets the producer's next marker end it.
 void add_unread_marker(Observation& seen, const state::WrittenBatch& marker, const Cause& cause) {
     const state::Logs& logs = seen.ledger().logs();
     const std::string& partition = seen.ledger().partition_name(marker.partition);
     for (const state::Logs::OpenedTransaction& each :
          logs.partitions()[marker.partition].transactions) {
-        // Log recovery truncates a damaged marker, and the coordinator may then write the marker
-        // again.
+        // The same marker can be written twice: log recovery truncates the damaged marker, and the
+        // coordinator writes it again. So `marker` may be an earlier write of the marker `last`.
         const state::WrittenBatch* last =
             each.marker == state::kNoNumber ? nullptr : &logs.written()[each.marker];
         const bool is_like_last =

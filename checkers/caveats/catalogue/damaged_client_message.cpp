@@ -21,8 +21,9 @@ void add_records_at_wrong_offsets(Observation& seen, const std::string& client,
     }
 }
 
-/// A producer trusts the throttle time in a response, and sends nothing to that broker until the
-/// time has passed. The producer's sends must still complete on time.
+/// Records a damaged response as the cause of a producer's late sends. The producer trusts the
+/// throttle time in the response, and sends nothing to that broker until the time has passed. If
+/// the throttle time was damaged, sends can therefore miss their timeouts.
 /// Source: NetworkClient.maybeThrottle.
 void add_throttled_sends(Observation& seen, const std::string& producer, const Cause& cause) {
     for (const std::string& partition : seen.run().partitions())

@@ -26,6 +26,7 @@ void observe_ignored_sync(Observation& seen) {
                          "followers do not reach the log end until the next write",
                          partition, hole->from, leader->end)});
     }
+    // A node may be unable to start because it cannot read a file that lost synced data.
     // Source: Kafka, FileQuorumStateStore.readStateFromFile.
     for (const auto& [name, node] : seen.trackers().node_failures.nodes()) {
         const ProcessHistory::Process& process = seen.processes().find(name);

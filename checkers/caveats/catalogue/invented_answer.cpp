@@ -114,7 +114,8 @@ std::int64_t position_before(const state::ReadSpan& span, std::size_t turn) {
     return deliveries > 0 ? span.deliveries[deliveries - 1].offset + 1 : span.from;
 }
 
-/// Explains violations for the records between the consumer's positions before and after the reset.
+/// Handles an injected error that made a consumer reset a valid position. The error explains the
+/// violations at the offsets between the old position and the new position.
 void add_false_reset(Observation& seen, const InventedError& answer) {
     const state::Ledger& ledger = seen.ledger();
     const Cause cause = cause_in(answer, "so the consumer reset a valid position");
@@ -151,8 +152,8 @@ bool has_fetched_since(const state::Ledger& ledger, std::int32_t broker,
            ledger.logs().written()[replica->second.held.back()].written > answer.received;
 }
 
-/// If a response says that a newer leader epoch exists, the follower waits for that epoch and drops
-/// out of the ISR.
+/// Handles an injected error that tells a follower that a newer leader epoch exists. The follower
+/// waits for that epoch, and drops out of the ISR.
 void add_fenced_follower(Observation& seen, const InventedError& answer) {
     const LossOracle::PartitionState* state = seen.losses().in_force(answer.partition);
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == answer.client; };

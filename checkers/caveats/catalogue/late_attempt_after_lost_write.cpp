@@ -13,8 +13,8 @@ void observe_late_attempt_after_lost_write(Observation& seen) {
         const state::WrittenBatch& late = ledger.logs().written()[each.earlier_at.written];
         const auto epoch = epoch_of(
             ledger, location_of(ledger, each.earlier, send.partition, send.offset).written);
-        // With acks=all, this caveat applies only to a producer without idempotence. The log must
-        // reject a late attempt from an idempotent producer.
+        // With acks=all, this caveat applies only to a producer without idempotence (producer id
+        // below 0), because the log must reject a late attempt from an idempotent producer.
         const bool may_be_lost =
             send.acks == 1 ||
             (late.producer_id < 0 && epoch &&

@@ -7,9 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A broker's session starts with its first heartbeat. While the broker has no session, the
-/// controller accepts a registration with any other incarnation id. The running broker process
-/// never registers again.
+/// Finds brokers whose registration was replaced by a late request from before their restart. The
+/// controller accepts such a request until the broker's first heartbeat starts a session. The
+/// running broker never registers again, so its heartbeats fail from then on.
 void observe_late_broker_registration(Observation& seen) {
     const NodeFailures& failures = seen.trackers().node_failures;
     for (const auto& [name, node] : failures.nodes()) {

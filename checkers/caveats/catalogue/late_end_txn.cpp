@@ -22,7 +22,8 @@ bool is_of_earlier_transaction(const state::Transactions& transactions,
                        });
 }
 
-/// The first EndTxn request that arrives during a transaction decides the transaction's outcome.
+/// Finds transactions that were ended by a late EndTxn request from an earlier transaction. The
+/// coordinator obeys the first EndTxn request that arrives during a transaction.
 void observe_late_end_txn(Observation& seen) {
     const state::Transactions& transactions = seen.ledger().transactions();
     for (const TransactionRequests::Decision& decision :

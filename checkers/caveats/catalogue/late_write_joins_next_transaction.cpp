@@ -31,7 +31,7 @@ void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset
         ledger.commits()
             .find(ledger.find_group(pending.group), ledger.find_partition(pending.partition))
             .requests;
-    // The last transaction that requested a commit of this offset.
+    // The producer's last transaction that requested a commit of `pending.offset`.
     std::uint32_t transaction = state::kNoNumber;
     std::int64_t highest = pending.offset;
     for (const state::CommitRequest& each : requests) {
@@ -44,7 +44,7 @@ void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset
     const auto cause = late_write(seen, transaction, pending.event, "an offset");
     if (!cause) return;
     add_broken_transaction(seen, transaction, *cause);
-    // The late offset overwrites the offsets that were sent after it.
+    // This offset commit arrived late, so it overwrites the offsets that were sent after it.
     seen.add({Anomaly::kRepeatedProcessing, Anomaly::kCommitRegression},
              {.partition = pending.partition,
               .offsets = {pending.offset, highest},

@@ -12,8 +12,9 @@ void observe_marker_compacted_before_copy(Observation& seen) {
     constexpr auto kCause = UndetectedDivergence::Cause::kMissedMarker;
     add_divergence(seen, kCause);
     if (seen.setup().transaction_version < 2) return;
-    // A leader accepts a repeated marker for the current producer epoch only if the transaction is
-    // already closed in the leader's log. Otherwise the coordinator gives up.
+    // A leader that missed a marker still has the transaction open. It therefore rejects a repeated
+    // marker for the current producer epoch. The coordinator then gives up, and the transaction is
+    // stuck.
     // Source: KIP-1228; KAFKA-19999.
     for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
         for (const std::string& partition : partitions) {

@@ -8,8 +8,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Without its marker, the transaction stays open in the partition, or gets the outcome of the
-/// producer's next transaction in that partition.
+/// Adds the consequences of each marker that a coordinator skipped. The transaction stays open in
+/// the partition, or gets the outcome of the producer's next transaction in that partition.
 void observe_markers_skipped_at_failover(Observation& seen) {
     for (const UncachedPartitions::Marker& each : seen.trackers().uncached_partitions.markers()) {
         const Cause cause{

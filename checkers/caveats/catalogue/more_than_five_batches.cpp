@@ -8,8 +8,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The limit on in-flight requests applies to each connection. A producer can therefore send more
-/// requests to a new leader while the old leader does not respond.
+/// Returns true if a broker rejected a retry after the producer had written at least five later
+/// batches. A broker remembers only the last five batches of a producer. The producer can exceed
+/// five requests in flight after a leader change, because its limit applies to each connection.
 bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
     constexpr std::size_t kBatchesRetained = 5;
     const auto& written = ledger.logs().written();

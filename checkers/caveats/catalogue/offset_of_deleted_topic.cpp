@@ -9,10 +9,10 @@ namespace assize::checkers {
 
 namespace {
 
-/// Returns true if a member carried `position` over from a deleted topic to the new partition
-/// `number`. `old` is the member's read span in the deleted topic. This can happen in two ways: the
-/// member moves to the position in the new partition, or its commit of the position ends after the
-/// deletion.
+/// Returns true if a member took `position` from a deleted topic and used it in the recreated
+/// partition `number`. Either the member moved to that position in the new partition, or its commit
+/// of that position ended after the deletion. `old` describes what the member read in the deleted
+/// topic.
 bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, sim::EventId deleted,
                      std::uint32_t number, std::int64_t position) {
     using enum model::PositionReason;
@@ -35,10 +35,10 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
             std::ranges::any_of(ledger.read_spans().all(), goes_on));
 }
 
-/// The partition `number` may belong to a topic that was deleted and created again. Returns a cause
-/// if a member carried `position` over from the old topic to the new topic. It does not count if
-/// the coordinator merely kept the offset through the last deletion. Pass kNoNumber as `group` to
-/// match any group.
+/// Returns a cause if the topic of partition `number` was deleted and created again, and a member
+/// of `group` used `position` from the old topic in the new topic. Returns std::nullopt if the
+/// coordinator merely kept the committed offset through the last deletion. Pass kNoNumber as
+/// `group` to match any group.
 std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint32_t group,
                                          std::uint32_t number, std::int64_t position) {
     const auto& logs = ledger.logs().partitions();
@@ -49,7 +49,8 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
             ledger.partition_name(span.partition) != ledger.partition_name(number))
             continue;
         const auto* deletion = logs[span.partition].topic_deletion();
-        // A position also advances over markers, so it can be any offset up to the log end.
+        // Check that `position` was possible in the old topic. Compare it with the ends of all
+        // batches, because a consumer's position also advances over transaction markers.
         const auto reaches = [&](const state::WrittenBatch& batch) {
             return batch.partition == span.partition && batch.end() >= position;
         };
@@ -118,7 +119,8 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         if (cause) seen.add(*each, *cause);
     }
     for (const Regress& each : seen.regressions()) {
-        // A commit has only the topic's name, so check every topic that has had this name.
+        // An offset commit identifies its topic only by name, so check the current topic and every
+        // deleted topic with the same name.
         const auto& logs = ledger.logs().partitions();
         for (std::uint32_t number = ledger.find_partition(ledger.partition_name(each.partition));
              number < logs.size(); number = logs[number].before) {

@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// Pipelines are excluded, because it is normal for their workers to seek and to commit without a
-/// generation.
+/// Finds records that were repeated or skipped because of a seek, or because of a commit from
+/// outside the group. Ignores pipelines, because it is normal for their workers to seek and to
+/// commit without a generation.
 void observe_position_set_by_application(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         if (seen.setup().pipeline(seen.ledger().group_name(each->group))) continue;

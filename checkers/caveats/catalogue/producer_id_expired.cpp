@@ -29,7 +29,9 @@ sim::EventId last_in_order(const state::Ledger& ledger, const Reordering& found)
         const bool is_before =
             row.send.producer == found.earlier.producer && row.send < found.earlier;
         if (!is_before || row.written == state::kNoNumber) return;
-        // A former leader may have written the record to a different log.
+        // A former leader may have written the earlier record to a log that was truncated
+        // afterwards. So if `later` is in the final log, count only the batches that are in the
+        // final log too.
         const state::WrittenBatch& batch = ledger.logs().written()[row.written];
         const bool is_own = batch.producer_id == later.producer_id && !batch.is_marker();
         if (!later.survives || (batch.survives && is_own)) last = batch.written;
@@ -62,9 +64,9 @@ void observe_producer_id_expired(Observation& seen) {
         if (ledger.logs().at(later.partition).expired.empty()) continue;
         sim::EventId until = later.written;
         if (each.earlier_at.written != state::kNoNumber) {
-            // A log that knows the producer rejects a batch with an old producer epoch, whatever
-            // its sequence number is. If the log accepted such a batch, the producer id may have
-            // expired as late as just before that append.
+            // A log accepts a batch with an outdated producer epoch only if it has forgotten the
+            // producer. If the log accepted such a batch, look for an expiry of the producer id up
+            // to that append.
             const state::WrittenBatch& earlier = ledger.logs().written()[each.earlier_at.written];
             if (earlier.producer_epoch < later.producer_epoch)
                 until = std::max(until, earlier.written);

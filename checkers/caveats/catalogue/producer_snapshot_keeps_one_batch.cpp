@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A broker rebuilds its producer state from a snapshot after a restart, and also after a
-/// truncation.
+/// Finds duplicates that were written after a broker rebuilt its producer state from a snapshot. A
+/// broker does this after a restart or a truncation. The snapshot has only the last batch of each
+/// producer, so the broker rejects the retries of earlier batches.
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto refusals = refusals_of(seen.ledger(), each);
@@ -16,7 +17,9 @@ void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
             const auto is_after_load = [&](const state::OutOfOrder& refusal) {
                 return refusal.broker == load.broker && refusal.event > load.event;
             };
-            // The requests of a real producer do not show which error made it bump its epoch.
+            // We cannot see which error made a real producer bump its epoch. For a real producer,
+            // it is therefore enough that the broker that reloaded its log also wrote the
+            // duplicate.
             const bool was_asked = seen.setup().has_real_clients
                                        ? load.broker == each.again.broker
                                        : std::ranges::any_of(refusals, is_after_load);

@@ -8,8 +8,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The last ISR member stays in the ISR even though it is no longer a replica. No leader can be
-/// elected until another reassignment makes that broker a replica again.
+/// Adds the consequences of a cancelled reassignment that removed all ISR members from the
+/// replicas. The last of these brokers stays in the ISR, although it is no longer a replica. No
+/// leader can be elected until another reassignment makes that broker a replica again.
 void observe_reassignment_drops_isr(Observation& seen) {
     add_losses(seen, Loss::Cause::kIsrDropped);
     for (const std::string& partition : seen.run().partitions()) {

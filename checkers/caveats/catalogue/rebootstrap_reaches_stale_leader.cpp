@@ -8,8 +8,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A consumer that knows the leader epoch of its position fetches from an older leader only after a
-/// rebootstrap.
+/// Finds consumers that reset their position because they fetched from a former leader. Normally
+/// the leader epoch of its position keeps a consumer away from former leaders. After a rebootstrap,
+/// however, the consumer can fetch from them.
 void add_resets_by_stale_leader(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         for (const Reset& reset : resets_before(*each, seen.ledger())) {
@@ -18,7 +19,7 @@ void add_resets_by_stale_leader(Observation& seen) {
             const ConsumerSetup* consumer = seen.setup().consumer(name);
             const auto answer = stale_answer_before(seen, reset);
             if (!answer || !consumer || !consumer->rebootstraps) continue;
-            // A rebootstrap opens new connections.
+            // A rebootstrap opens new connections, so skip a consumer that has opened none.
             if (!seen.processes().find(name).has_connected_between(reset.read_span->assigned,
                                                                    *answer))
                 continue;

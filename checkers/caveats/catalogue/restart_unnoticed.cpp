@@ -8,14 +8,15 @@ namespace assize::checkers {
 
 namespace {
 
-/// A new controller compares the ISRs with the currently registered brokers. The controller cannot
-/// tell that a broker has restarted and registered again.
+/// Adds the consequences of a broker restart that no controller noticed. A new controller only
+/// checks that the ISR members are registered now. A broker that lost records in a restart and
+/// registered again therefore stays in the ISR.
 void observe_restart_unnoticed(Observation& seen) {
     add_losses(seen, Loss::Cause::kUnnoticedRestart);
     add_divergence(seen, UndetectedDivergence::Cause::kReusedEpoch);
     if (!seen.wants(kStuckClients | Anomalies{Anomaly::kNoRecovery})) return;
     // If a follower keeps the divergent records, its log can end in the middle of one of the
-    // leader's batches. The follower then rejects that batch.
+    // leader's batches. The follower rejects that batch, and so can never catch up.
     for (const std::string& partition : seen.run().partitions()) {
         const UndetectedDivergence* first =
             seen.trackers().white_box.divergences.first_in(partition);

@@ -14,7 +14,8 @@ void observe_split_batch_overtaken(Observation& seen) {
         const auto& splits = seen.trackers().client_failures.splits;
         const auto split =
             splits.find({producer->name, seen.ledger().partition_name(each.earlier_at.partition)});
-        // The parts of a split batch are first sent after the batch that overtakes them.
+        // After a split, the earlier record is in a new, smaller batch. The split explains the
+        // reordering only if that batch was not sent before the batch of the later record.
         const state::SentBatch* first = seen.ledger().sends().batch_of(each.earlier);
         const state::SentBatch* second = seen.ledger().sends().batch_of(each.later);
         if (split == splits.end() || !first || !second || first->first_sent < second->first_sent)

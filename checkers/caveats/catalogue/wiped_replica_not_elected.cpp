@@ -10,8 +10,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// The broker is unfenced before it has assigned its replicas to the new log directory. The
-/// controller therefore does not find these replicas in any online directory.
+/// Finds partitions that have no leader after a broker returned with an empty disk. The controller
+/// can unfence the broker before the broker has assigned its replicas to the new log directory. The
+/// controller then finds these replicas in no online directory, and does not elect them.
 void observe_wiped_replica_not_elected(Observation& seen) {
     const ClusterSetup& cluster = seen.setup().cluster;
     const Healing& healing = seen.run().healing();

@@ -9,7 +9,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// A voter that lost its disk has forgotten its vote and the records that it had acknowledged.
+/// Explains lost metadata by the vote of a KRaft voter that lost its disk. Such a voter has
+/// forgotten its earlier vote and the records that it had acknowledged.
 void observe_wiped_voter_votes(Observation& seen) {
     const auto& lost = seen.run().white_box().metadata_lost();
     const RunConfig& setup = seen.setup();

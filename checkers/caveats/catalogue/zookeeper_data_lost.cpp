@@ -7,8 +7,9 @@ namespace assize::checkers {
 
 namespace {
 
-/// A server that lost its data still votes like any other server. ZooKeeper rejects the clients
-/// that have seen a later zxid.
+/// Explains lost metadata by the vote of a ZooKeeper server that lost its data. Its vote can elect
+/// a leader that is missing committed transactions. The ensemble then rejects the clients that have
+/// already seen a later zxid.
 void observe_zookeeper_data_lost(Observation& seen) {
     const auto& lost = seen.run().white_box().metadata_lost();
     if (!lost) return;

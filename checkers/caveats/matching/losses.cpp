@@ -81,8 +81,8 @@ public:
         add_producers();
         add_transactions();
         add_consumers();
-        // Workers continue in the recreated topic, and this loss must not explain violations in
-        // that topic.
+        // Skip the pipelines if the topic was deleted later (`ended_at`). Their workers continue in
+        // the recreated topic, and this loss must not explain violations in the new topic.
         if (!loss_.ended_at) add_results();
     }
 
@@ -117,8 +117,9 @@ private:
         }
     }
 
-    /// If a log has lost the last batch of a producer, the log rejects the producer's next batch.
-    /// The producer then resends its unacknowledged batches in a new epoch.
+    /// Returns true if this loss made the producer bump its epoch and so write the duplicate. A log
+    /// that has lost a producer's last batch rejects the producer's next batch. The producer then
+    /// resends its unacknowledged batches in a new epoch.
     bool has_bumped_epoch(const Duplicate& duplicate) const {
         const auto repeated = repeated_batch_of(ledger_, duplicate);
         if (!repeated || !repeated->has_new_epoch() || repeated->again.written < cause_.event)
@@ -146,7 +147,8 @@ private:
         return earlier != kNoNumber && epoch_of(ledger_, earlier) < epoch_of(ledger_, later);
     }
 
-    /// A transaction is affected if its records are lost, or if its marker may be lost.
+    /// Adds the consequences for each transaction whose records are lost, or whose marker may be
+    /// lost.
     void add_transactions() {
         if (!seen_.wants(kOfBrokenTransactions | kStuckClients)) return;
         const std::vector<WrittenBatch>& written = ledger_.logs().written();
@@ -175,7 +177,8 @@ private:
         for (const std::uint32_t each : touched) add_broken_transaction(seen_, each, cause_);
     }
 
-    /// Consumer positions and committed offsets may still refer to the lost records.
+    /// Adds the consequences for consumers, whose positions and committed offsets may still refer
+    /// to the lost records.
     void add_consumers() {
         for (const Incident* each : seen_.incidents()) {
             if (ledger_.partition_name(each->partition) != loss_.partition) continue;
@@ -186,12 +189,13 @@ private:
             if (is_among_lost || std::ranges::any_of(resets_before(*each, ledger_), is_after_loss))
                 add_found(violation_of(*each, seen_.run()));
         }
-        // An aggregated result (a fold) includes the lost inputs as soon as a worker has read them.
+        // A pipeline's aggregated result includes a lost input as soon as a worker has read the
+        // input. Wrong results are therefore possible from the first write of a lost record.
         seen_.add({Anomaly::kWrongResult}, {.partition = loss_.partition},
                   {std::min(first_write_, cause_.event), cause_.text}, until_);
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
-            // A consumer can seem to be behind, because it may have passed the lost offsets before
-            // the new leader wrote other records at these offsets.
+            // The new leader writes other records at the lost offsets. A consumer that has already
+            // passed these offsets never reads the new records, and so seems to be behind.
             const bool has_moved =
                 !each.deliveries.empty() && each.deliveries.back().event > loss_.elected_at;
             if (each.over != kNoEvent || (has_moved && !each.is_of_group())) continue;
@@ -203,7 +207,8 @@ private:
         }
     }
 
-    /// A worker does not process an input again if the result of that input is lost.
+    /// Adds the consequences for pipelines whose output records are lost. A worker does not process
+    /// the input again, so its group seems to be behind.
     void add_results() {
         if (!seen_.wants({Anomaly::kConsumerBehind})) return;
         for (const state::ReadSpan& each : ledger_.read_spans().all()) {
@@ -233,13 +238,14 @@ private:
         }
     }
 
-    /// After the loss, the coordinator does not know which members owned the partitions. The effect
-    /// lasts until these members give up their partitions.
+    /// Adds the consequences of lost assignments. After the loss, the coordinator does not know
+    /// which members own the partitions. Violations are possible until these members give up their
+    /// partitions.
     void add_assignments(std::uint32_t group) {
         // A replaced coordinator may write an assignment that is lost, and a member may receive
-        // that assignment only later. So the next assignment of each member may be lost too.
-        // `assigned_since` holds the pairs of a reader and a partition that have had this
-        // assignment.
+        // that assignment only later. So the first assignment after `last_event_` may be lost too.
+        // `assigned_since` holds the (reader, partition) pairs whose first such assignment has
+        // already been visited.
         std::set<std::pair<std::uint32_t, std::uint32_t>> assigned_since;
         const auto may_be_lost = [&](const state::ReadSpan& each) {
             return each.assigned < last_event_ ||
@@ -272,7 +278,8 @@ private:
                 if (each.transaction == kNoNumber || each.began > last_event_) continue;
                 const sim::EventId settled = settled_by(each.transaction, seen_.run());
                 if (settled < first_write_) continue;
-                // An offset stays pending if its marker is lost and no later marker follows.
+                // If the marker of a transactional offset commit is lost and no later marker
+                // follows, the offset stays pending. The group is then stuck.
                 if (settled == seen_.run().last_event())
                     add_stuck_group(seen_, ledger_.group_name(group), cause_);
                 highest = std::max(highest, each.offset);
@@ -291,7 +298,8 @@ private:
         });
     }
 
-    /// The coordinator continues from an older state, so it assigns the same epochs a second time.
+    /// Adds the consequences of a loss in __transaction_state. The coordinator continues from an
+    /// older state, so it assigns the same producer epochs a second time.
     void add_transactional_ids() {
         for (const auto& [id, partitions] :
              seen_.run().white_box().transactions().partitions_by_id()) {
@@ -318,14 +326,17 @@ private:
     const Loss& loss_;
     const Cause& cause_;
     const sim::EventId until_ = loss_.ended_at.value_or(kEndOfRun);
-    // A leader that does not know that it was replaced continues to write after the election.
+    // `first_write_` is the first write of a lost record. `last_event_` is the election or the last
+    // such write, whichever is later. A write can be later because a replaced leader continues to
+    // write until it learns of the election.
     sim::EventId first_write_ = kEndOfRun;
     sim::EventId last_event_ = loss_.elected_at;
     std::int64_t end_ = loss_.end;  // The end of the range of lost offsets.
 };
 
-/// The leader's last stable offset is stuck at the start of a transaction that has already ended on
-/// other replicas.
+/// Finds read_committed consumers that are stuck because the leader is missing a marker. The
+/// leader's last stable offset stays at the start of a transaction that has already ended on other
+/// replicas.
 void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause) {
     for (const Reader& reader : readers_at_end(seen)) {
         const ReplicaShadow* log = log_of_leader(seen, reader.partition);

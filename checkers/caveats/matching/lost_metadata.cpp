@@ -12,13 +12,15 @@ void add_lost_metadata(Observation& seen, const std::string& how) {
     seen.add(kOfLostDecisions, {}, cause);
     add_losses(seen, Loss::Cause::kMetadataLost);
     for (const Loss& loss : seen.losses().losses()) {
-        // Clients may switch between two different logs that have the same name.
+        // After a loss of metadata, one partition can have two different logs. A client that
+        // switches between these logs can see its offsets go back.
         if (loss.cause != Loss::Cause::kMetadataLost) continue;
         seen.add({Anomaly::kNonmonotonicPoll, Anomaly::kCommitRegression},
                  {.partition = loss.partition}, {loss.elected_at, loss.cause_in_words()},
                  loss.ended_at.value_or(kEndOfRun));
     }
-    // The metadata also records which blocks of producer ids were allocated.
+    // The lost metadata may include the allocation of a block of producer ids. Two producers can
+    // then get the same id.
     const Cause same_id{cause.event, "its producer got the id of another one, since " + cause.text};
     for (const FalseAcknowledgement& each : false_acknowledgements(seen)) {
         if (each.is_of_other_producer) add_false_acknowledgement(seen, each.send, same_id);

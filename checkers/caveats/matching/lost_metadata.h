@@ -17,7 +17,8 @@ inline constexpr Anomalies kOfLostDecisions =
 inline constexpr Anomalies kOfLostMetadata =
     kOfLostDecisions | kOfLosses | Anomalies{Anomaly::kNonmonotonicPoll};
 
-/// `how` is the text that follows "committed metadata was lost: ".
+/// Adds the consequences of a loss of committed metadata. `how` completes the message "committed
+/// metadata was lost: ".
 /// Requires: WhiteBox::metadata_lost() has a value.
 void add_lost_metadata(Observation& seen, const std::string& how);
 

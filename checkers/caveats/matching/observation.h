@@ -100,8 +100,8 @@ public:
     /// Returns the names of all groups, including the groups of pipelines and real clients.
     std::set<std::string> groups() const;
 
-    // Each of the following functions returns an empty list unless the matching anomalies are
-    // wanted.
+    // The following functions return the violations that the checkers found. To get a non-empty
+    // list, the observation must be looking for that kind of anomaly (see wants()).
     const std::vector<Duplicate>& duplicates();
     /// Returns the reorderings within a partition and the reorderings within a key.
     const std::vector<Reordering>& reorderings();

@@ -59,9 +59,9 @@ const state::Logs::Deletion* deletion_before_reset(const Incident& incident, con
     if (incident.position_by != model::PositionReason::kReset) return nullptr;
     const auto* deletion = log.deletion_of(incident.last);
     if (!deletion || deletion->event >= incident.began) return nullptr;
-    // A deletion is due if the retention settings or a request allowed it. deleted_below() has this
-    // information only for topics that still exist. For a topic that was deleted later, assume that
-    // the deletion was due, because `retention_deletes_only_due` has checked it.
+    // Check that the retention settings or a request allowed the deletion. deleted_below() knows
+    // this only for topics that still exist. If the topic was deleted later, assume that the
+    // deletion was allowed, because the invariant `retention_deletes_only_due` has checked it.
     const auto* of_topic = log.topic_deletion();
     const bool is_due =
         (of_topic && of_topic != deletion) ||

@@ -28,17 +28,17 @@ std::optional<sim::EventId> stale_answer_before(const Observation& seen, const R
 /// until the group reaches its previous offset.
 const state::CommittedOffset* setback_of(const Incident& incident, const state::Ledger& ledger);
 
-/// Returns the deletion of the incident's records, if the deletion was due and the position was
-/// reset afterwards. Otherwise returns null.
+/// Returns the deletion that removed the incident's records and so made the consumer reset its
+/// position. Returns null if there is no such deletion, or if the records were deleted too early.
 const state::Logs::Deletion* deletion_before_reset(const Incident& incident, const RunState& run);
 
 /// Returns true if the consumer of a read span has auto.offset.reset=latest. `read_span` may be
 /// null.
 bool resets_to_latest(const Observation& seen, const state::ReadSpan* read_span);
 
-/// Explains why partitions had two owners. The coordinator took the partitions from the first owner
-/// for `reason`, without waiting for that member to revoke them. In the message, `what` follows the
-/// name of the first owner.
+/// Records why partitions had two owners: for `reason`, the coordinator took the partitions from
+/// the first owner without waiting for that member to revoke them. The message for the user starts
+/// with the name of the first owner, and continues with the text `what`.
 void add_withdrawals(Observation& seen, Withdrawals::Reason reason, const std::string& what);
 
 }  // namespace assize::checkers

@@ -17,9 +17,9 @@ using state::Ledger;
 using state::SendRef;
 using state::WrittenBatch;
 
-/// Returns why the log had no state for the producer when it accepted `batch`. Returns std::nullopt
-/// if the log had state. It does not matter whether log truncation removed `batch` later. Until
-/// that truncation, `batch` still made the log reject the producer's earlier batches.
+/// Returns why the log had no state for the producer when it accepted `batch`, or std::nullopt if
+/// the log had state. The result also applies to a batch that was truncated later, because that
+/// batch made the log reject the producer's earlier batches until the truncation.
 std::optional<NoState> why_no_state(const Ledger& ledger, const std::vector<WrittenBatch>& own,
                                     const WrittenBatch& batch) {
     const state::Logs& logs = ledger.logs();
@@ -80,8 +80,9 @@ std::optional<SendRef> find_original(const Ledger& ledger, const state::Send& se
     return original;
 }
 
-/// An application creates a new producer after a fatal error. Each new producer numbers its
-/// transactions from 1.
+/// Returns true if the two sends come from different producer instances. An application creates a
+/// new instance after a fatal error, even within one process. Each instance numbers its
+/// transactions from 1, so a number that does not increase reveals a new instance.
 bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) {
     const state::Send& one = ledger.sends().at(earlier);
     const state::Send& other = ledger.sends().at(later);
@@ -101,7 +102,7 @@ bool are_of_two_producers(const Ledger& ledger, SendRef earlier, SendRef later) 
 std::optional<RepeatedBatch> repeated_batch_of(const Ledger& ledger, const Duplicate& duplicate) {
     if (duplicate.one.written == kNoNumber || duplicate.other.written == kNoNumber)
         return std::nullopt;
-    // The batches are in the order of their appends.
+    // Logs::written() is in append order, so the lower index is the original batch.
     const auto [first, again] = std::minmax(duplicate.one.written, duplicate.other.written);
     const RepeatedBatch repeated{duplicate, ledger.logs().written()[first],
                                  ledger.logs().written()[again]};
@@ -182,7 +183,8 @@ void add_overtaking(Observation& seen, NoState reason, const std::string& text) 
         if (overtook != kNoEvent) add_epoch_bump(seen, each, {overtook, text});
     }
     for (const Reordering& each : seen.reorderings()) {
-        // A log has state for a transactional producer even before the producer's first batch.
+        // Skip transactional producers, because a log has state for such a producer even before its
+        // first batch.
         const ProducerSetup* producer = seen.setup().producer(producer_of(ledger, each.earlier));
         if (!producer || !producer->enable_idempotence || !producer->transactional_id.empty())
             continue;
@@ -218,7 +220,8 @@ void add_false_acknowledgement(Observation& seen, SendRef send, const Cause& cau
     Scope scope =
         scope_of(seen.ledger(), send, {.partition = known.partition, .offset = known.offset});
     scope.leader_epochs = {};
-    // The record may have been written at another offset earlier, and then truncated.
+    // Cover every offset of the record, and not only the acknowledged offset. The record may have
+    // been written at another offset earlier, and then truncated.
     for (const state::RecordLocation& each : seen.ledger().record_index().locations_of(send)) {
         scope.offsets = Range::of(each.offset);
         seen.add({Anomaly::kLostWrite, Anomaly::kInconsistentOffsets}, scope, cause);

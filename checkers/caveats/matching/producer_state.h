@@ -30,8 +30,8 @@ std::vector<RepeatedBatch> repeated_batches(Observation& seen);
 /// Returns the batches that were repeated in a new producer epoch. A log cannot recognise these
 /// batches, because it detects duplicates only within one epoch.
 std::vector<RepeatedBatch> batches_in_new_epoch(Observation& seen);
-/// Explains the duplicate from a batch that was repeated in a new epoch. `why` is the reason why
-/// the producer bumped its epoch.
+/// Records the cause of a duplicate that a producer wrote when it resent a batch in a new producer
+/// epoch. `why` is the reason why the producer bumped its epoch.
 void add_epoch_bump(Observation& seen, const RepeatedBatch& repeated, const Cause& why);
 
 /// Returns the out-of-order rejections that may have made the producer repeat the batch. These are
@@ -66,7 +66,8 @@ void add_overtaking(Observation& seen, NoState reason, const std::string& text);
 /// duplicate of another batch with the same sequence numbers.
 struct FalseAcknowledgement {
     state::SendRef send;
-    /// A send of the other batch. Unknown if the log has no send at the reported offset.
+    /// A send of the batch that the broker mistook for the original. `original.known()` is false if
+    /// the log has no send at the acknowledged offset.
     state::SendRef original;
     bool is_of_other_producer;
 };

@@ -9,9 +9,10 @@
 
 namespace assize::checkers {
 
-// A part of the cluster may still be stuck after healing. These functions add the consequences.
+// A part of the cluster may still be stuck after the faults have ended. Each of the following
+// functions records `cause` as the explanation for the resulting violations.
 
-/// Explains why a group does not become stable or does not catch up.
+/// Records `cause` as the reason why a group does not become stable or does not catch up.
 void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause);
 /// Explains why a client and its group make no progress.
 void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause);

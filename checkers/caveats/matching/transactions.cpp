@@ -9,8 +9,8 @@ void add_broken_transaction(Observation& seen, std::uint32_t transaction, const 
     const state::Transactions& transactions = seen.ledger().transactions();
     seen.add(kOfBrokenTransactions, scope_of_transaction(seen.ledger(), transaction), cause);
     if (!seen.wants({Anomaly::kWrongResult})) return;
-    // The worker continues from a wrong state, which includes uncommitted results or is missing
-    // committed results.
+    // If the producer is a pipeline worker, its later results can be wrong too. The worker
+    // continues from a state that includes uncommitted results or is missing committed results.
     const ConsumerSetup* worker =
         seen.setup().consumer(transactions.producer_name(transactions.all()[transaction]));
     if (worker && worker->membership)

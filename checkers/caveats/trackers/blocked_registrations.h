@@ -12,9 +12,9 @@
 
 namespace assize::checkers {
 
-/// Tracks the brokers that their own znode prevented from registering in ZooKeeper. Such a broker
-/// creates its znode, but never receives the response. It then tries again in a new session, and
-/// finds that the znode already exists.
+/// Tracks the brokers that cannot register in ZooKeeper because their own znode is in the way. Such
+/// a broker creates its znode, but never receives the response. It then tries again in a new
+/// session, and finds that the znode already exists.
 class BlockedRegistrations {
 public:
     using Events = EventOf<sim::ProcessDied, model::ZkClientStateChanged, model::ZnodeChanged,
@@ -32,7 +32,7 @@ public:
 
 private:
     std::map<sim::ProcessId, Broker> brokers_;
-    /// The sessions in which the broker learned that its znode was created.
+    /// The ZooKeeper sessions in which a broker learned that its registration znode was created.
     std::set<std::int64_t> confirmed_sessions_;
     /// The latest creation of each broker's registration znode.
     std::map<std::string, model::ZnodeChanged> creations_;

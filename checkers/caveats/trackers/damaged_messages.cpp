@@ -30,8 +30,8 @@ void DamagedMessages::on_event(const Events& event) {
         for (const sim::Subject& subject : event.about.subjects) {
             if (subject.kind == "connection") connection = trace_.name(subject.name);
         }
-        // ZooKeeper's client protocol has no checksums, and no event reports that a frame was
-        // accepted.
+        // Treat a damaged frame on ZooKeeper's client port (2181) as accepted immediately. That
+        // protocol has no checksums, and no later event would report the acceptance.
         if (!connection.ends_with(":2181")) return;
         const std::string client = connection.substr(0, connection.find(':'));
         all_.push_back({"ZooKeeper", "frame", client, other_end(connection, client), event.id});

@@ -45,8 +45,9 @@ void ForgottenRecords::note_uncommitted(const Known& known) {
                  .loaded = loaded});
         }
     }
-    // If a coordinator's write times out, the coordinator continues from the state before that
-    // write.
+    // Find the records that the next record overwrote. If a write times out, the coordinator
+    // continues from the state before that write. Its next record can then omit a partition that
+    // the timed-out write had added.
     const std::vector<Step>& steps = known.steps.present;
     for (std::size_t i = 1; i < steps.size(); ++i) {
         const bool is_overwritten =

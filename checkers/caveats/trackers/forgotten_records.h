@@ -44,15 +44,16 @@ public:
     explicit ForgottenRecords(const TransactionChecker& coordinators)
         : coordinators_(coordinators) {}
 
-    /// Requires: TransactionChecker::on_loaded() has seen the event.
+    /// Requires: TransactionChecker::on_loaded() must handle each event before this function does.
     void on_event(const Events& event);
-    /// Adds a record that a coordinator has loaded or acted on. A coordinator can act on one commit
-    /// or abort decision several times, because it sends the markers in several requests. Only the
-    /// first time is kept.
+    /// Adds a record that a coordinator has loaded or acted on. Ignores a commit or abort decision
+    /// that was already added. The same decision can be passed several times, because the
+    /// coordinator sends its markers in several requests.
     void add(UncommittedRecord record);
-    /// Says whether the transaction includes the partition, according to the latest coordinator. If
-    /// it does not, we assume that a former coordinator sent the verification response.
     enum class Latest : std::uint8_t { kHasIt, kLacksIt };
+    /// Handles a coordinator's confirmation that a partition is part of a transaction. `latest`
+    /// says whether the latest coordinator also has the partition in the transaction. With
+    /// kLacksIt, we assume that a former coordinator sent the confirmation.
     void on(const model::TransactionVerified& fact, sim::EventId event, Latest latest);
     /// Called when a coordinator has loaded a log in which a record is missing or overwritten.
     /// `written` is the event that wrote the record.

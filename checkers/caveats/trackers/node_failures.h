@@ -34,10 +34,12 @@ public:
         bool has_metadata_failed = false;
         bool has_log_twice = false;  // True if the same log exists in two log directories.
         std::optional<model::BrokerRegistered> registered = {};
-        /// The next two fields keep the failures from before the restart. They are cleared when the
-        /// node is unfenced or receives a request from a controller.
+        /// `had_log_twice` and `last_failed_directory` describe failures from before the node's
+        /// last restart. They are cleared when the node is unfenced or receives a request from a
+        /// controller.
         bool had_log_twice = false;
-        /// Set only if a directory has failed repeatedly.
+        /// The directory that failed before the last restart. Set only if that was not the node's
+        /// first failure of a directory.
         std::optional<std::string> last_failed_directory = {};
         bool ever_had_failed_directory = false;
     };
@@ -52,8 +54,8 @@ public:
     /// Returns true if the controller has accepted a later registration from another incarnation of
     /// the same broker.
     bool is_replaced(const model::BrokerRegistered& own) const;
-    /// A follower rejects a fetched batch that starts below its own log end offset. Returns, for
-    /// each partition, the last leader epoch in which this happened.
+    /// Returns, for each partition, the last leader epoch in which a follower rejected a fetched
+    /// batch because the batch started below the follower's log end offset.
     const std::map<std::string, std::int32_t>& refusals() const { return refusals_; }
 
 private:

@@ -21,7 +21,7 @@ public:
     using Events =
         EventOf<model::LeaderAndIsrSent, model::LeaderAndIsrHandled, model::StopReplicaHandled>;
 
-    /// A partition, such as "orders-0", and a broker.
+    /// Identifies a replica by its partition, such as "orders-0", and its broker.
     using Key = std::pair<std::string, std::int32_t>;
     struct Replica {
         sim::EventId created_at;
@@ -38,7 +38,8 @@ private:
     bool is_reassigned_during_deletion(const model::LeaderAndIsrSent& fact) const;
 
     const RunState& run_;
-    /// Pairs of a topic id and a partition.
+    /// The partitions that were being reassigned while their topic was being deleted, as pairs of a
+    /// topic id and a partition index.
     std::set<std::pair<std::string, std::int32_t>> reassigned_;
     std::map<Key, Replica> replicas_;
 };

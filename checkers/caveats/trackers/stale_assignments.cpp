@@ -16,8 +16,9 @@ void StaleAssignments::on_event(const Events& event) {
         group.is_classic = changed->protocol == "classic";
         if (group.is_assigning) group.assigning_until = event.at;
         group.is_assigning = changed->to == "Assigning";
-        // Clear the flags once the rebalance is past PreparingRebalance. If the coordinator fails
-        // before that, the next coordinator does not know that a rebalance had started.
+        // Treat the new partitions as handled only once the rebalance is past PreparingRebalance.
+        // If the coordinator fails earlier, the next coordinator does not know that a rebalance had
+        // started.
         if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
             group.has_new_partitions = group.has_skipped_assignment = false;
         }
@@ -63,8 +64,9 @@ void StaleAssignments::on(const model::MemberAssigned& fact) {
     group.most_assigned = std::max(group.most_assigned, group.assigned.size());
 }
 
-/// An added partition can be missing from the assignment because the group leader had old metadata,
-/// or because a later generation was lost.
+/// Returns true if a partition that was added to a topic is missing from the group's assignment.
+/// This can happen because the group leader had old metadata, or because a later generation was
+/// lost.
 bool StaleAssignments::lacks_added_partition(const Group& group) {
     return std::ranges::any_of(group.added, [&](const std::string& added) {
         const bool has_topic = std::ranges::any_of(group.assigned, [&](const std::string& each) {

@@ -40,8 +40,8 @@ public:
         /// that `assigned` has had. The first round of a cooperative rebalance assigns fewer
         /// partitions (KIP-429).
         std::int32_t assigned_in = -1;
-        /// The coordinator epoch of that assignment. A generation number can repeat after a data
-        /// loss.
+        /// The epoch of the coordinator that stored the generation `assigned_in`. The generation
+        /// number alone is ambiguous, because it can repeat after a data loss.
         std::int32_t assigned_by = -1;
         std::set<std::string, std::less<>> assigned = {};
         std::size_t most_assigned = 0;

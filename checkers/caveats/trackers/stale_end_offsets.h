@@ -25,7 +25,7 @@ public:
     using Events = EventOf<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
                            model::MessageSent>;
 
-    /// The arguments must outlive this object. The history must get each event first.
+    /// Requires: The arguments outlive this object, and `history` receives each event first.
     StaleEndOffsets(const sim::Trace& trace, const PartitionHistory& history)
         : trace_(trace), history_(history) {}
 
@@ -44,8 +44,9 @@ private:
 
     const sim::Trace& trace_;
     const PartitionHistory& history_;
-    std::map<Incarnation, std::map<sim::NameId, Led>> led_;  // By partition.
-    /// By host and topic.
+    /// For each incarnation of a broker, the partitions that the broker believes it leads.
+    std::map<Incarnation, std::map<sim::NameId, Led>> led_;
+    /// The responses from stale leaders, by the receiving host and the topic.
     std::map<std::pair<std::optional<sim::HostId>, std::string>, std::vector<sim::EventId>>
         reached_;
 };

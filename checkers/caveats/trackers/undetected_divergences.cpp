@@ -32,8 +32,8 @@ void UndetectedDivergences::on_log(const LogEvents& event) {
         });
 }
 
-/// Log recovery trusts the segments below the recovery point, so it does not truncate the log where
-/// such a segment has lost data.
+/// Checks whether a replica has diverged when it loads its log. Log recovery trusts the segments
+/// below the recovery point, so it does not notice if such a segment has lost data.
 void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
                                       const PartitionShadow& partition, sim::EventId now) {
     const auto undone_from = box_.damage().undone_from(partition, fact.broker);
@@ -78,7 +78,7 @@ void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact
                                                    const PartitionShadow& partition,
                                                    sim::Instant now) {
     const auto terms = box_.retention().terms(partition.label, fact.broker, now);
-    // The cleaner rounds its times to milliseconds.
+    // Allow one millisecond of tolerance, because the log cleaner rounds its times to milliseconds.
     const sim::Duration least_age =
         terms.value_or(RetentionTerms()).marker_age - sim::Duration::milliseconds(1);
     for (auto& [key, markers] : markers_) {
@@ -109,9 +109,9 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         const auto first = markers->second.lower_bound({each.first, 0});
         const auto end = markers->second.lower_bound({std::max(passed, each.first), 0});
         if (std::none_of(first, end, was_compacted)) continue;
-        // The difference starts at offset 0, because it can spread to earlier offsets. The replica
-        // may treat aborted records as committed, and its cleaner then removes older records with
-        // the same keys.
+        // Record the divergence from offset 0, because it can spread to earlier offsets. The
+        // replica may treat aborted records as committed, and its log cleaner then removes older
+        // records with the same keys.
         add(partition, fact.broker, Why::kMissedMarker, 0, now);
     }
 }
@@ -131,9 +131,11 @@ void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
     }
 }
 
-/// A leader knows no leader epochs below its log start offset. A follower therefore keeps any
-/// divergent records below that offset. first_in() does not need to report such a difference,
-/// because no invariant compares deleted records.
+/// Looks for a follower's divergent records below the leader's log start offset. The follower keeps
+/// such records, because the leader knows no leader epochs below that offset.
+///
+/// first_in() does not report this kind of divergence, because no invariant compares deleted
+/// records.
 void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
                                             std::int64_t below, sim::EventId now) {
     if (partition.leaders.empty()) return;
@@ -184,8 +186,8 @@ void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, 
     }
 }
 
-/// Adds `difference` if the two logs conflict below `difference.end`. The added difference starts
-/// at the first conflict.
+/// Records a divergence of `replica` if its log conflicts with the leader's log below
+/// `difference.end`. The recorded divergence starts at the first conflicting offset.
 void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRuns& own,
                                                const EpochRuns& of_leader,
                                                UndetectedDivergence difference) {

@@ -35,10 +35,11 @@ public:
     /// Requires: The shadows have been updated for the event, but the open transactions have not.
     void on_transaction(const TransactionEvents& event);
 
-    /// Returns null if the replica has no difference now.
+    /// Returns how the broker's replica currently diverges from the other replicas, or null if it
+    /// does not diverge.
     const UndetectedDivergence* find(const PartitionShadow& partition, std::int32_t broker) const;
-    /// Returns the first difference that any replica of a partition such as "orders-0" ever had, or
-    /// null. Followers may have copied the difference since then.
+    /// Returns the first divergence that any replica of a partition such as "orders-0" ever had, or
+    /// null. Followers may have copied the divergent records since then.
     const UndetectedDivergence* first_in(std::string_view partition) const;
 
 private:
@@ -48,7 +49,7 @@ private:
         /// True if a log cleaner has processed the marker after delete.retention.ms had passed.
         bool may_be_removed = false;
     };
-    /// By offset and epoch.
+    /// Transaction markers, by their offset and epoch.
     using Markers = std::map<std::pair<std::int64_t, std::int32_t>, Marker>;
 
     void on_loaded(const model::LogLoaded& fact, const PartitionShadow& partition,

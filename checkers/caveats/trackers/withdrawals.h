@@ -81,7 +81,8 @@ private:
 
     void on(const model::MemberAssigned& fact, sim::EventId event);
     void on(const model::PartitionAssigned& fact, const std::string& consumer, sim::EventId event);
-    /// An empty `partition` means all partitions.
+    /// Notes that the consumer has given up `partition`, or all its partitions if that name is
+    /// empty.
     void release(const std::string& consumer, std::string_view partition, sim::EventId event);
 
     const RunState& run_;

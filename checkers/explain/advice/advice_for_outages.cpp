@@ -55,7 +55,8 @@ void more_voters(Situation& run, const Outage&) {
     if (present >= 5) return;
     std::set<std::string> racks;
     for (const NodeSetup& node : setup.nodes) racks.insert(node.rack);
-    // With only two racks, one rack always has at least half of the voters.
+    // Recommend a third rack if there are only two. One of two racks always has at least half of
+    // the voters, so the loss of that rack leaves no majority.
     const std::string where = racks.size() == 2 && !racks.contains("") ? " in three racks" : "";
     run.propose("cluster", std::to_string(present) + (present == 1 ? " node" : " nodes"),
                 (present < 3 ? "3 nodes" : "5 nodes") + where);
@@ -76,7 +77,8 @@ void member_session(Situation& run, const Outage& outage) {
     const bool is_of_brokers = outage.setting != "session.timeout.ms";
     for (const ConsumerSetup& each : run.setup.consumers) {
         if (!is_member(each, outage)) continue;
-        // The proposed timeout equals three default heartbeat intervals of the group's protocol.
+        // Propose about three times the default heartbeat interval, which is 5 s with KIP-848 (a
+        // broker setting) and 3 s with the classic protocol.
         shorten(run, outage, is_of_brokers ? "brokers" : each.name,
                 each.membership->session_timeout,
                 is_of_brokers ? sim::Duration::seconds(15) : kShortTimeout);

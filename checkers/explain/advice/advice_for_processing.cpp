@@ -5,7 +5,8 @@
 
 namespace assize::checkers::advice_rules {
 
-// The advice for records that were torn, skipped, repeated or reordered, and for slow consumers.
+// The advice for transactions that took effect only in part, for records that were skipped,
+// repeated or reordered, and for slow consumers.
 
 namespace {
 
@@ -232,7 +233,8 @@ void producer_id_expiration(Situation& run) {
 void max_in_flight(Situation& run) {
     if (!is_violated(run, Property::kOrderProducer)) return;
     for (const ProducerSetup& producer : run.setup.producers) {
-        // With acks=0 a request is complete once it is sent, so the limit has no effect.
+        // Skip producers with acks=0. Their requests are complete as soon as they are sent, so
+        // max.in.flight.requests.per.connection has no effect.
         if (!producer.enable_idempotence && producer.max_in_flight != 1 && producer.acks != 0)
             run.propose(producer.name, producer.max_in_flight, "1");
     }

@@ -92,7 +92,8 @@ constexpr auto request_timeout = default_timeout<&ProducerSetup::request_timeout
 
 // --- The settings that a ClientError names.
 
-/// Proposes a new value for the row's key, for each rejection that this key caused.
+/// For each client error that the setting `run.key` caused, proposes the value that `value_for`
+/// returns.
 void for_refusals(Situation& run, const std::function<std::string(const ClientError&)>& value_for) {
     for (const ClientError& error : run.verdict.run_impact.client_errors) {
         const auto setting = std::ranges::find(error.settings, run.key, &KeySetting::key);
@@ -110,13 +111,14 @@ void to_name_of_client(Situation& run) {
     for_refusals(run, [](const ClientError& error) { return error.client; });
 }
 
-/// Handles two settings that conflict: proposes to give the row's key the value of the other
-/// setting. The error lists the other setting last.
+/// Resolves a conflict between two settings by proposing to give `run.key` the value of the other
+/// setting. The other setting is the last entry of ClientError::settings.
 void to_other_setting(Situation& run) {
     for_refusals(run, [](const ClientError& error) { return error.settings.back().value; });
 }
 
-/// Requires: The error lists three settings: the key, its minimum and its maximum.
+/// Proposes the nearest allowed value for a setting that is out of range.
+/// Requires: ClientError::settings has three entries: the setting, its minimum and its maximum.
 void to_nearest_limit(Situation& run) {
     for_refusals(run, [](const ClientError& error) {
         const auto number = [&](std::size_t i) {

@@ -79,7 +79,8 @@ std::set<std::string> lost_with_few_copies(const Situation& run) {
             if (!ledger.record_index().is_lost({producer, number})) continue;
             for (const auto& location : ledger.record_index().locations_of({producer, number})) {
                 if (location.written == state::kNoNumber) continue;
-                // The operator may have raised min.insync.replicas before the acknowledgement.
+                // Use the min.insync.replicas that applied at the acknowledgement, because the
+                // setting may have been raised during the run.
                 const sim::EventId ended = ledger.sends().at({producer, number}).ended;
                 if (run.impacts.min_isr_at(ledger.partition_name(location.partition), ended) <
                     kInSync)

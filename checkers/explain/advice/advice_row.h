@@ -37,9 +37,10 @@ struct AffectedSends {
     std::set<std::string> expired_by_size = {};  // Records were deleted because of retention.bytes.
 };
 
-/// The value of a key as a user writes it. A duration is written in milliseconds.
+/// The value of a Kafka setting as a user writes it. A duration is written in milliseconds.
 struct ValueText {
-    // The constructors are not explicit, so that a rule can pass its values without a conversion.
+    // The constructors are implicit, so that callers can pass numbers, durations and strings
+    // directly to Situation::propose().
     ValueText(std::string words) : text(std::move(words)) {}
     ValueText(const char* words) : text(words) {}
     ValueText(std::int64_t number) : text(std::to_string(number)) {}
@@ -55,11 +56,12 @@ struct Situation {
     const AffectedSends& affected;
     const RunState& state;
     const ImpactCollector& impacts;
-    std::string_view key = {};  // The key of the row.
+    std::string_view key = {};  // The Kafka setting to propose values for (AdviceRow::key).
     /// The proposed changes. Their `property` and `cost` are not filled in yet.
     std::vector<Advice> changes = {};
 
-    /// Proposes a new value for the key. `where` has the same meaning as in Advice.
+    /// Proposes a new value for the setting `key`. `where` says where to change the setting, for
+    /// example "producer-1", "topic orders" or "brokers".
     void propose(std::string where, ValueText present, ValueText proposed);
 
     /// These functions return the setups for the given names. They skip names that the run does not

@@ -114,8 +114,8 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
     std::set<Impact> treated;
     for (const ImpactTotal& impact : verdict.run_impact.impacts) {
         if (!treated.insert(impact.impact).second) continue;
-        // Each authentication or authorization failure has its own fix, and a longer timeout does
-        // not help.
+        // Give no advice for rejections if authentication or authorization failed. Each such
+        // failure already names its own fix, and advice such as a longer timeout would not help.
         if (impact.impact == Impact::kRefused && !verdict.run_impact.refusals.empty()) continue;
         for (const advice_rules::AdviceRow& row : advice_rules::advice_table()) {
             if (row.impact != impact.impact) continue;

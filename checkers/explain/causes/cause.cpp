@@ -17,11 +17,12 @@ std::vector<WitnessStep> causes_among(std::span<const CausalEvent> causes, sim::
         if (steps.size() + each->steps.size() > kMaxCauses) break;
         steps.insert(steps.begin(), each->steps.begin(), each->steps.end());
         taken += 1;
-        // Such an election is the complete cause, so no earlier cause is needed.
+        // The election of a replica that had truncated its log explains the violation completely,
+        // so no earlier cause is needed.
         if (each->kind == CausalEvent::Kind::kElectionAfterTruncation) break;
     }
     if (steps.empty()) return earlier.back().steps;
-    keep_few(steps);  // Two causes can share a step.
+    keep_few(steps);  // Remove duplicates, because two causes can share a step.
     return steps;
 }
 

@@ -24,7 +24,9 @@ public:
            const PartitionHistory& shadows, const state::Ledger& ledger)
         : replication_(trace, processes, shadows), metadata_(trace), transactions_(ledger) {}
 
-    /// Requires: `shadows` receives each event before the router does.
+    /// Registers the collectors of causes with the router.
+    /// Requires: The PartitionHistory that was passed to the constructor receives each event before
+    /// the router does.
     void add_to(Router& router);
 
     /// Adds the causes to each witness. If a witness is full, the causes replace its first steps,

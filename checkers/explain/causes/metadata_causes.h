@@ -33,7 +33,8 @@ private:
     struct Node {
         std::int64_t log_end = 0;
         std::int64_t synced_end = 0;
-        /// The leader's high watermark. It is updated only if this node's log reaches that offset.
+        /// The latest high watermark of the leader that this node's log had already reached when
+        /// the leader set it.
         std::int64_t committed_end = 0;
         sim::EventId committed_at{0};  // The event that set `committed_end`.
         /// The steps that show how the node lost records. Empty if the node has appended since

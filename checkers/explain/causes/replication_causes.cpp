@@ -80,7 +80,8 @@ void ReplicationCauses::on_log(const Events& event, Partition& partition) {
     }
 }
 
-/// Examines only the follower's first fetch in each leader epoch.
+/// Records a cause if the leader counts a fetch from an older leader epoch, or from a follower
+/// whose log differs. Only the follower's first fetch in each leader epoch is checked.
 void ReplicationCauses::on(const model::FollowerStateUpdated& fact, sim::EventId event,
                            Partition& partition) {
     const std::int32_t id = fact.follower.value(), epoch = fact.leader_epoch.value();

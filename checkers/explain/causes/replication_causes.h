@@ -52,7 +52,8 @@ private:
         /// The leader epoch in which the leader counted this replica's last fetch.
         std::int32_t fetched_in = -1;
         std::int64_t log_end = 0;
-        /// The step that shortened the log. Empty if the replica has appended since then.
+        /// The truncation or restart that last shortened the log. Reset when the replica appends
+        /// again.
         std::optional<WitnessStep> shortened;
         /// True if `shortened` is a truncation, and false if it is a restart.
         bool has_truncated = false;
@@ -63,7 +64,8 @@ private:
         // The following fields are used while the replica is the leader.
         std::map<std::int32_t, std::int64_t> fetched;  // The last fetch offset of each follower.
         sim::EventId shrinks_since{0};                 // The request to shrink the ISR.
-        /// The replicas that this request removes. Cleared when the response arrives.
+        /// The replicas that the pending request to shrink the ISR removes. The list is cleared
+        /// when the response arrives.
         std::vector<std::int32_t> leaving;
     };
     struct Partition {

@@ -9,9 +9,9 @@ namespace assize::checkers {
 void TransactionCauses::on_event(const EventOf<model::TransactionStateChanged>& event) {
     const auto& decision = *event.as<model::TransactionStateChanged>();
     if (decision.from != "Ongoing" || decision.reason != model::kEndedByProducerReason) return;
-    // With transaction version 2, the decision to commit or abort increments the producer epoch
-    // (KIP-890), so the transaction had the previous epoch. With older versions, the producer epoch
-    // does not identify the transaction.
+    // Identify the transaction by its producer id and epoch. With transaction version 2, the
+    // decision to commit or abort increments the epoch (KIP-890), so subtract 1. This does not work
+    // with older versions, in which several transactions share one epoch.
     const std::pair owner(decision.producer_id, decision.producer_epoch - 1);
     const auto& transactions = ledger_.transactions().all();
     const auto& requests = ledger_.transactions().end_requests();

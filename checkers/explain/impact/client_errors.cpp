@@ -134,7 +134,8 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "INVALID_RECORD INVALID_REQUIRED_ACKS INVALID_TOPIC_EXCEPTION UNSUPPORTED_VERSION "
      "UNSUPPORTED_FOR_MESSAGE_FORMAT",
      ErrorRow::kRefusal, ""},
-    // Requests do not show the settings of a real producer.
+    // The next two rows are for real producers. Their texts name no producer setting, because we
+    // cannot see the settings of a real producer.
     {"send", "NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and the client ended or gave "
      "up",
@@ -343,7 +344,8 @@ void ClientErrors::on_event(const Events& event) {
         // A commit emits one event for each partition, but must be counted only once.
         if (awaited_commits_.erase({client, commit->commit}) > 0) add("commit", commit->error);
     } else if (const auto* failed = event.as<model::ProducerFailed>()) {
-        // A producer without transactions reports its failure only through its sends.
+        // Count only transactional producers here. Any other producer reports its failure only
+        // through its sends, which are counted separately.
         if (!failed->transactional_id.empty()) add("transaction", failed->error);
     } else if (const auto* ended = event.as<model::TransactionEnded>()) {
         if (ended->outcome == model::TransactionOutcome::kUnknown) add("transaction", ended->error);

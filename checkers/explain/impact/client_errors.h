@@ -59,7 +59,8 @@ private:
     };
 
     void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& fact);
-    /// `unreachable` contains the brokers that advertise an address that clients cannot reach.
+    /// Returns why a send timed out. `unreachable` contains the brokers that advertise an address
+    /// that clients cannot reach.
     Circumstance circumstance_of_timeout(const std::string& client, const state::Send& send,
                                          const std::set<std::int32_t>& unreachable,
                                          const OutageEvidence& evidence) const;

@@ -64,7 +64,7 @@ struct ClientWaits {
     }
 };
 
-/// A producer, a consumer without a group, or a group.
+/// A client whose waits are measured: a producer, a consumer without a group, or a whole group.
 struct WaitingClient {
     std::string name;     // The client's name, as used in ClientOutage.
     std::string subject;  // The client's subject, as used in Outage.
@@ -82,7 +82,8 @@ public:
                  Waits counted)
         : OutageEvidence(evidence), outage_times_(outage_times), counted_(counted) {}
 
-    /// `partition` is empty if the client has not chosen a partition.
+    /// Updates `longest` if `waits` contains a longer outage. `partition` is an empty string if the
+    /// client has not chosen a partition.
     void offer(const WaitingClient& client, std::string_view topic, std::string_view partition,
                ClientWaits& waits) {
         for (const TimeSpan span : waits.stalls()) {
@@ -184,8 +185,9 @@ private:
         for (const OutageTime& time : outage_times_) {
             const sim::Duration its = overlap(time.outage.longest, wait.span);
             if (its <= shared || !holds_up(time, client, wait)) continue;
-            // An outage that is too short to be listed in the report can still explain the wait.
-            // But if no fault came before the wait, such an outage must be a rebalance.
+            // An outage that is too short to be listed in the report can still explain a wait that
+            // follows a fault. For any other wait, accept such a short outage only if it is a
+            // rebalance or a dead member.
             const bool is_rebalance = time.outage.kind == OutageKind::kRebalance ||
                                       time.outage.kind == OutageKind::kDeadMember;
             if (!follows_fault && !time.is_listed() &&
@@ -300,7 +302,8 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
         const sim::Instant joined = times.of(read_spans.front()->assigned);
         if (joined - began <= kOrdinaryWait) began = joined;
     }
-    // A real consumer is visible only through its fetches, and it stops when the session ends.
+    // Stop measuring a real consumer when the cluster starts to heal at the end of the run. We see
+    // such a consumer only through its fetches, and it no longer fetches at that point.
     const Healing& healing = evidence.run.healing();
     const sim::Instant ended =
         client.is_real && healing.began ? healing.began_at : evidence.run.now();
@@ -426,7 +429,8 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     for (const state::ReadSpan& span : ledger.read_spans().all()) {
         const auto found = of_process.find(ledger.read_spans().reader_name(span.reader));
         if (found == of_process.end()) continue;
-        // A worker of a pipeline also reads its own output, once, to restore its state.
+        // Ignore the reads that a group member makes outside its group. A pipeline worker makes
+        // such a read of its own output, once, to restore its state.
         const bool is_input = span.is_of_group() || found->second->client.subject.empty();
         if (is_input) found->second->partitions[span.partition].push_back(&span);
     }

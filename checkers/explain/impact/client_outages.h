@@ -17,9 +17,9 @@ enum class Waits : bool {
     /// Used for reports. A wait counts if it is longer than kNoticedWait, and a fault or a state of
     /// the cluster may have caused it.
     kNoticed,
-    /// Used for limits. Short waits, waits without a known cause, and waits for records that were
-    /// lost later count too. All real consumers count as one reader. A wait for a slow application
-    /// still does not count.
+    /// Used to check the scenario's [expect.limits]. In addition to kNoticed, this counts short
+    /// waits, waits without a known cause, and waits for records that were lost later. A wait for a
+    /// slow application still does not count. All real consumers count as one reader.
     kAll,
 };
 
@@ -29,8 +29,9 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                                                  const std::vector<OutageTime>& times,
                                                  Waits counted = Waits::kNoticed);
 
-/// Computes RunImpact::longest_read_outage. Lost and skipped records do not count as waiting. For a
-/// read_committed consumer, a transactional record starts to wait when its transaction commits.
+/// Computes RunImpact::longest_read_outage. A consumer is not considered to be waiting for lost or
+/// skipped records. A read_committed consumer starts to wait for a transactional record only when
+/// the transaction commits.
 std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                 const std::vector<OutageTime>& times,
                                                 Waits counted = Waits::kNoticed);

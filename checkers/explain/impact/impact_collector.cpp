@@ -23,6 +23,7 @@ namespace {
 using state::Ledger;
 using state::Send;
 
+/// Fills in the numbers of sent, acknowledged, unanswered, lost and repeated records.
 /// Requires: `run_impact.failed` is already filled in.
 void count_sends(RunImpact& run_impact, const RunState& run) {
     const Ledger& ledger = run.ledger();
@@ -33,7 +34,8 @@ void count_sends(RunImpact& run_impact, const RunState& run) {
         for (std::uint32_t number = 0; number < sends.size(); ++number) {
             const Send& send = sends[number];
             if (!send.invoked_at_all()) {
-                // The trace contains only the end of this send.
+                // The trace has no start for this send, so the send does not count as sent. It must
+                // then not count as failed either.
                 failed -= send.has_ended && !send.ok() ? 1 : 0;
                 continue;
             }
@@ -116,7 +118,8 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     return run_impact;
 }
 
-/// An election before the first fault means that the controller wrongly considered a broker dead.
+/// Returns the impact of the elections before the first fault, or std::nullopt if there were none.
+/// Such an election means that the controller wrongly considered a broker dead.
 std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) const {
     const std::int64_t elections = outages_.elections_without_fault();
     if (elections == 0) return std::nullopt;

@@ -45,7 +45,7 @@ std::int64_t skipped_by_consumers(const Verdict& verdict) {
 /// A liveness guarantee, and the kind of item that it checks, such as sends or partitions.
 struct Progress {
     Property property;
-    /// The name of the counter that holds the total number of these items.
+    /// The verdict's counter for the total number of checked items, such as sends or partitions.
     std::string_view exposure;
     std::string_view what;
 };
@@ -81,8 +81,8 @@ private:
         impacts_.push_back(std::move(impact));
     }
 
-    /// Returns the name of the first violated guarantee in `properties`. Skips a guarantee if its
-    /// verdict is about a group or pipeline.
+    /// Returns the name of the first guarantee in `properties` whose verdict describes a violation
+    /// that is not specific to a group or pipeline. Returns an empty string if there is none.
     std::string explained_by(std::initializer_list<Property> properties) const {
         for (const Property property : properties) {
             const PropertyVerdict* found = verdict_.find(property);
@@ -281,7 +281,8 @@ std::string told_in_words(const ClientError& error) {
 }  // namespace
 
 void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
-    // The verdict also counts the records that were deleted too early.
+    // The verdict can have a higher count of lost records, because it includes the records that
+    // were deleted too early.
     run_impact.lost = std::max(run_impact.lost, violations_of(verdict, Property::kAckedSurvives));
     run_impact.skipped = skipped_by_consumers(verdict);
     for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
@@ -402,7 +403,7 @@ std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunSt
             impacts.push_back(
                 {Impact::kStale, found->cases, exposure_of(*found, what), what, found->name, ""});
     }
-    // The reasons for these rejections are in RunImpact::refusals.
+    // Add one total for all rejected logins and requests. RunImpact::refusals lists their reasons.
     if (const std::int64_t refused = run.access_refusals().count(); refused > 0) {
         const std::int64_t all = exposure_of(verdict, Property::kAuthenticated, "connections") +
                                  exposure_of(verdict, Property::kAuthorized, "decisions");

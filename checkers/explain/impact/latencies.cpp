@@ -210,7 +210,8 @@ void Flow::on_read(Reader* reader, const Fact& fact, sim::Instant at) {
 }
 
 std::int64_t Flow::largest_lag() {
-    // A reader also lags in the partitions from which it has received no records.
+    // If a reader has received no records from one of its partitions, set its position to 0, so
+    // that the partition counts towards the lag.
     for (const ConsumerSetup& consumer : setup_.consumers) {
         if (setup_.has_real_clients || !consumer.from_earliest || consumer.name == kCommittedReader)
             continue;

@@ -24,7 +24,8 @@ namespace assize::checkers {
 /// maximum.
 class DurationCounts {
 public:
-    /// Requires: the duration is not negative.
+    /// Adds `duration` to the multiset `times` times.
+    /// Requires: `duration` is not negative.
     void add(sim::Duration duration, std::int64_t times);
     void add(const DurationCounts& other);
 
@@ -40,7 +41,8 @@ private:
 
     std::int64_t count_ = 0;
     sim::Duration worst_ = sim::Duration::zero();
-    std::vector<sim::Duration> exact_;  // Empty once `buckets_` is in use.
+    /// The exact durations. This vector is cleared when the object switches to `buckets_`.
+    std::vector<sim::Duration> exact_;
     std::vector<std::int64_t> buckets_;
 };
 
@@ -86,7 +88,8 @@ private:
         std::int64_t first = 0;
         std::deque<sim::Instant> times;
 
-        /// Returns an iterator to the times of `count` sends, starting with the number `send`.
+        /// Returns an iterator to the start time of the send with the number `send`. First extends
+        /// `times`, so that it has entries for `count` sends from that position.
         std::deque<sim::Instant>::iterator of(std::int64_t send, std::int64_t count);
     };
 
@@ -120,7 +123,7 @@ private:
     /// `step`.
     struct Sample {
         std::uint64_t step = 1;  // A power of two.
-        /// The time is never() for a send number that was not used.
+        /// The start time of each sampled send, or Instant::never() if no send had that number.
         std::vector<sim::Instant> times;
 
         /// Records the time of the sends with numbers in [first, last].
@@ -137,7 +140,7 @@ private:
         ByName<std::int64_t> next;
     };
     struct Client {
-        Reader* reader;  // Null for the consumers of the final check.
+        Reader* reader;  // Null for the consumers that Assize itself adds at the end of the run.
         bool is_member;
     };
 

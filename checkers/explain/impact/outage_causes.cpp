@@ -156,7 +156,8 @@ private:
                                  ", and afterwards the old controller's session expired only after")
                                  .text;
             }
-            // If more than two voters are down, no usual quorum size would keep a majority.
+            // Suggest a larger quorum only if at most two voters are down. With more failures, even
+            // five voters would have no majority.
             if (down <= 2) {
                 cause.setting = has_zookeeper ? "zookeeper.connect" : "controller.quorum.voters";
             }
@@ -224,7 +225,8 @@ private:
         }
         if (!is_mostly(Kind::kNoController, "", span)) return {text};
         text += ", and no controller could elect another leader";
-        // A new controller or a new ZooKeeper leader renews the sessions of all brokers.
+        // A new controller or a new ZooKeeper leader renews the sessions of all brokers, including
+        // a dead leader's. The partition may therefore have waited for another session timeout.
         const bool waited_for_session =
             std::ranges::any_of(outages.without_controller(), [&](TimeSpan each) {
                 const TimeSpan rest{each.to, span.to};
@@ -271,7 +273,8 @@ private:
                              "replica.lag.time.max.ms", lag);
     }
 
-    /// The coordinator is needed from the time at which `first_client` starts.
+    /// Finds the periods in which a group or a transactional producer had no coordinator. The time
+    /// before the start of `first_client` does not count.
     void find_coordinator(OutageKind kind, const std::string& subject,
                           const std::string& first_client, const std::string& name) {
         const bool is_of_group = kind == Kind::kNoGroupCoordinator;
@@ -311,7 +314,8 @@ private:
             if (last) find_handover(*last, times.of(next.assigned));
         }
         for (const auto& [key, last] : owners) {
-            // The partition of a deleted topic needs no owner.
+            // If the partition's topic still exists, count the time from the last owner's exit to
+            // the end of the run. A partition of a deleted topic needs no owner.
             const auto* partition = outages.find(ledger_.partition_name(last->partition));
             const bool is_renewed =
                 partition && ledger_.find_partition(partition->name) != key.second;
@@ -351,7 +355,9 @@ private:
             why_member_is_awaited(group, owner, span, nullptr), partition, kOrdinaryWait);
     }
 
-    /// A group waits for a member's old process even if the member has already restarted.
+    /// Returns why a group had to wait for a member during `span`. The function searches a whole
+    /// session timeout for the member's absence, because the group waits for the old process even
+    /// if the member has already restarted.
     std::string why_member_was_silent(const MembershipSetup& member, TimeSpan span) const {
         for (const ConsumerSetup& each : setup_.consumers) {
             if (!each.membership || each.membership->group != member.group) continue;
@@ -495,8 +501,8 @@ std::vector<Outage> longest_outages(const std::vector<OutageTime>& times) {
     std::vector<Outage> longest;
     std::map<std::pair<OutageKind, std::string_view>, std::vector<TimeSpan>> counted;
     for (const Outage& each : all) {
-        // Count overlapping waits only once. Several partitions of a group can wait at the same
-        // time, and the members that are still running wait too.
+        // Count overlapping outages of a group only once. Several of its partitions can be without
+        // an owner at the same time, and the wait for a dead member can overlap a rebalance.
         const auto shares_time = [&](TimeSpan other) {
             return overlap(other, each.longest) * 2 > each.length();
         };

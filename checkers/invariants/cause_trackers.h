@@ -10,12 +10,12 @@
 
 namespace assize::checkers {
 
-/// The interface through which the WhiteBox calls the trackers of Kafka's known bugs. The invariant
-/// checkers do not recognize any bug themselves. The code in checkers/caveats/trackers/ implements
-/// this interface.
+/// The interface to the trackers, which watch a run for signs of Kafka's known bugs. The invariant
+/// checkers do not recognize any bug themselves, so the class that runs them (WhiteBox) calls the
+/// trackers. The code in checkers/caveats/trackers/ implements this interface.
 ///
-/// A run may stop at its first unexplained violation. The trackers must therefore see an event
-/// before the WhiteBox reports a violation at that event.
+/// A run may stop at the first violation that has no known cause. The trackers must therefore see
+/// an event before the WhiteBox reports a violation at that event.
 class CauseTrackers {
 public:
     virtual ~CauseTrackers() = default;

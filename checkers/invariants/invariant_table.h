@@ -10,7 +10,8 @@
 
 namespace assize::checkers {
 
-/// The rules about the internal state of the nodes. The WhiteBox checks these rules.
+/// The conditions that the internal state of the nodes must always satisfy. The class WhiteBox
+/// checks them.
 /// Source: docs/kafka/invariants.md.
 // clang-format off
 enum class Invariant : std::uint8_t {
@@ -56,9 +57,12 @@ ENUM_NAMES(Invariant);
 /// A row of the table of invariants.
 struct InvariantRow {
     Invariant invariant;
-    std::string_view id;  // The short id that older verdicts and documents use.
-    Property property;    // The guarantee that a violation breaks.
-    Anomaly anomaly;      // The kind of violation, which decides the caveats that can explain it.
+    /// A short id for the invariant, which older test results and documents use instead of its
+    /// name.
+    std::string_view id;
+    Property property;  // The guarantee that a violation breaks.
+    /// The kind of violation. Each known cause (caveat) can explain only certain kinds.
+    Anomaly anomaly;
     std::string_view meaning;
 };
 

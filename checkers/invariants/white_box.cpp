@@ -36,8 +36,9 @@ WhiteBox::~WhiteBox() {
 void WhiteBox::use_zookeeper(const RunConfig& setup, KafkaZnodes::Restate restate) {
     zookeeper_.emplace(setup, trace_, processes_, shadows_, partitions_, violations_,
                        [this, restate = std::move(restate)](const sim::Event& event) {
-                           // Only controller decisions go to the checkers. Events about group
-                           // offsets do not, because no coordinator knows the offsets in znodes.
+                           // Pass only controller decisions to the checkers. The checkers must not
+                           // see events about group offsets in znodes, because no coordinator knows
+                           // these offsets.
                            if (KafkaZnodes::is_decision(event)) router_.on_event(event);
                            if (restate) restate(event);
                        });
@@ -118,7 +119,8 @@ void WhiteBox::note_losses_of_quorum(const DiskDamageEvents& event) {
         const bool is_metadata = hit.partition->label == kMetadataLabel;
         const bool is_wiped = processes_.node(model::BrokerId(hit.broker)).wiped_at == event.id;
         if (!is_metadata || is_wiped) continue;
-        // A single voter also commits records that it has not synced yet.
+        // If the quorum has only one voter, losing unsynced records counts like losing synced
+        // records, because that voter commits records before it syncs them.
         const auto voters = std::ranges::count_if(
             hit.partition->replicas, [&](const auto& log) { return quorum_.is_voter(log.first); });
         if (hit.was_durable || voters == 1) quorum_.lost_synced(hit.broker);

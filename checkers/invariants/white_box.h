@@ -51,8 +51,8 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override { return !router_.has_routes(run.kind); }
 
-    /// Replaces on_event() if the nodes' internal events are not available. This function only
-    /// tracks the partition states, and checks nothing.
+    /// Call this function instead of on_event() if the nodes' internal events are not available. It
+    /// only tracks the partition states, and checks nothing.
     void on_view(const LossOracle::ViewEvents& event) { losses_.on_view(event); }
 
     /// Returns all violations, ordered by time.
@@ -72,10 +72,12 @@ public:
         return zookeeper_ && KafkaZnodes::is_decision(event);
     }
 
-    /// Passes the events to the trackers of known bugs.
+    /// Sets the trackers that watch for Kafka's known bugs. This object passes the events on to
+    /// them.
     /// Requires: This object has not received any event yet.
     void set_trackers(CauseTrackers& trackers);
-    /// Sets the rule that says which unclean elections are allowed. By default, all are allowed.
+    /// Sets the function that says which partitions permit unclean elections. By default, all
+    /// partitions permit them.
     void set_unclean_rule(LossOracle::UncleanRule rule) {
         losses_.set_unclean_rule(std::move(rule));
     }
@@ -84,7 +86,8 @@ public:
     /// Enables the checks that depend on the run's settings.
     /// Requires: `setup` outlives this object.
     void set_config(const RunConfig& setup);
-    /// Sets the rule that says which topics may be compacted. By default, all may be compacted.
+    /// Sets the function that says which topics may be compacted. By default, every topic may be
+    /// compacted.
     void set_compaction_rule(LogChecker::CompactionRule rule) {
         logs_.set_compaction_rule(std::move(rule));
     }

@@ -15,7 +15,8 @@ bool is_always_allowed(AnomalyKind kind) {
     return kind == kIntSendSkip || kind == kG0 || kind == kG0Realtime;
 }
 
-// A rebalance changes the positions of consumers, and the history does not record these changes.
+// Returns true for the anomalies that are allowed if consumers subscribe as a group. A rebalance
+// changes the positions of consumers, and the history does not record these changes.
 bool is_allowed_by_subscribing(AnomalyKind kind) {
     return kind == kPollSkip || kind == kNonmonotonicPoll;
 }
@@ -38,8 +39,8 @@ bool is_of_groups(AnomalyKind kind) {
 // Returns true if the configuration allows the anomaly, regardless of the faults.
 bool is_allowed_by(const KafkaContract& contract, AnomalyKind kind, Trait trait) {
     if (contract.acks != KafkaContract::Acks::kAll) {
-        // A record that only one replica stored can be lost with that replica. Another record then
-        // gets the same offset.
+        // Without acks=all, an acknowledged record may exist on only one replica, and can be lost
+        // with that replica. Another record then gets the same offset.
         if (is_loss(kind) || kind == kAppendNotLinearizable) return true;
         if (kind == kNonmonotonicSend || trait == Trait::kAcknowledgedOnly) return true;
     }

@@ -74,7 +74,7 @@ enum class Trait : std::uint8_t {
 };
 
 struct HistoryAnomaly {
-    AnomalyKind kind = {};  // HistoryFindings sets the kind and the trait.
+    AnomalyKind kind = {};  // HistoryFindings::add() fills in `kind` and `trait`.
     Trait trait = Trait::kNone;
     std::vector<Detail> details;
     std::string expected;

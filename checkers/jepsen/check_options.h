@@ -16,9 +16,9 @@ enum class SubVia : std::uint8_t { kAssign, kSubscribe };
 /// Whether the order of records in the log also defines an order between their transactions.
 enum class WwDeps : std::uint8_t { kNo, kYes };
 
-/// The configuration with which a history was recorded. The defaults are Kafka's defaults. An
+/// The Kafka configuration with which a history was recorded. The defaults are Kafka's defaults. An
 /// anomaly is not a failure if this configuration allows the anomaly.
-/// Source: the rules in anomaly.cpp.
+/// Source: is_allowed_by() in anomaly.cpp.
 struct KafkaContract {
     enum class Acks : std::uint8_t { kNone, kLeader, kAll };
 
@@ -37,7 +37,8 @@ struct KafkaContract {
 /// Fails: A value is out of range, a key appears twice, or a key looks like a typo.
 tl::expected<KafkaContract, ReadError> read_contract(std::istream& stream);
 
-/// The options for checking a history. If `contract` is empty, Jepsen's rules apply.
+/// The options for checking a history. If `contract` (the Kafka configuration) is not set, the same
+/// anomalies are allowed as in Jepsen.
 struct Setting {
     SubVia sub_via = SubVia::kAssign;
     WwDeps ww_deps = WwDeps::kNo;

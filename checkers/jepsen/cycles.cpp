@@ -101,7 +101,8 @@ private:
     const DependencyGraph& graph_;
     Dependencies counted_;
     const std::vector<bool>& allowed_;
-    /// For each node, its number in the order of first visits, or kUnseen or kClosed.
+    /// For each node, its number in the order of first visits. The value is kUnseen before the
+    /// first visit, and kClosed once the node's component is complete.
     std::vector<std::uint32_t> number_;
     std::vector<std::uint32_t> low_;
     std::uint32_t last_number_ = 0;
@@ -158,9 +159,9 @@ private:
         return reached_[static_cast<std::size_t>(at)];
     }
 
-    // Adds `next` to the queue. A node is either an operation or a moment (a point in time, see
-    // DependencyGraph). Only operations make the path longer, so moments go to the front of the
-    // queue.
+    // Adds `next` to the queue, which is ordered by path length. A node is either an operation or a
+    // point in time (see DependencyGraph). A point in time does not make the path longer, so it
+    // goes to the front of the queue.
     void reach(Node next, const Reached& at, std::size_t edge, std::size_t limit) {
         Trail& trail_here = trail(next);
         if (trail_here.round == round_) return;

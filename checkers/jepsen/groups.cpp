@@ -106,7 +106,8 @@ private:
             std::int64_t& end = next.try_emplace(key, 0).first->second;
             end = std::max(end, each.offset + 1);
         }
-        // Jepsen's consumers commit the polled messages before they report success.
+        // If the history does not name its groups, treat a successful poll as a commit. Jepsen's
+        // consumers commit the polled messages before they report success.
         if (member.group != kSubscribers || operation.outcome != Outcome::kOk) return;
         for (const auto& [key, offset] : next) {
             keys_[{member.group, key}].commits.push_back(

@@ -54,7 +54,7 @@ private:
     }
 
     std::vector<Thing> things_;
-    /// The size is a power of two, and at most half of the slots are used.
+    /// The hash table. Its size is a power of two, and at most half of its slots are used.
     std::vector<std::uint32_t> slots_;
 };
 

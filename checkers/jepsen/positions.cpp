@@ -26,7 +26,8 @@ std::int64_t delta(const Position& from, const Position& to) {
     return from.rank && to.rank ? std::int64_t{*to.rank} - std::int64_t{*from.rank} : 1;
 }
 
-// Requires: delta(from, to) must not be 1.
+// Describes the anomaly of a process that skips messages or moves backwards between two positions.
+// Requires: delta(from, to) must not be 1, which is the normal step to the next message.
 HistoryAnomaly anomaly_of(const Logs& logs, const Position& from, const Position& to) {
     const History& history = logs.history();
     const std::int64_t distance = delta(from, to);
@@ -192,8 +193,8 @@ private:
     ByKey<OpId> begun_;  // The keys that the current operation has already used.
 };
 
-// A message and the operation that sent it. While the search scans a log backwards, it uses this
-// type to remember the message with the earliest acknowledgement so far.
+// An acknowledged message and the operation that sent it. The backward scan of a log uses this type
+// to remember which of the scanned messages was acknowledged first.
 struct Acknowledged {
     MessageId message;
     OpId writer;

@@ -25,10 +25,12 @@ struct OutageEvidence {
     const Outages& outages;
 };
 
-/// A single period of an outage. The period is stored in `outage.longest`.
+/// One uninterrupted period of an outage. This type reuses Outage, so the period is stored in the
+/// field `outage.longest`, although there is only one period.
 struct OutageTime {
     Outage outage;
-    /// The partition whose clients have to wait. Empty if the outage can affect any partition.
+    /// The partition whose clients have to wait. The string is empty if the outage can affect any
+    /// partition.
     std::string partition = {};
     sim::Duration listed_above = kNoticedWait;
 

@@ -145,8 +145,8 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::
     update(*partition);
 }
 
-/// Only the leader of the latest epoch counts, because that leader decides which sends are
-/// rejected.
+/// Records a change of a partition's ISR or min.insync.replicas. Reports from replaced leaders are
+/// ignored, because the leader of the latest epoch decides which sends are rejected.
 void Outages::on_isr(const Events& event) {
     const auto* isr = event.as<model::IsrCommitted>();
     const auto* min_isr = event.as<model::MinIsrChanged>();
@@ -209,7 +209,8 @@ void Outages::on_group(const Events& event) {
     if (const auto* changed = event.as<model::GroupStateChanged>()) {
         Group& group = groups_[std::string(changed->group)];
         group.is_classic = changed->protocol == "classic";
-        // A group that was deleted starts again with generation 0.
+        // A group that is deleted and created again restarts at generation 0, so forget the highest
+        // generation of the old group.
         if (changed->from.empty() && changed->generation == 0) group.generation = 0;
         if (changed->members == 0 || changed->generation <= group.generation) return;
         group.generation = changed->generation;

@@ -68,7 +68,7 @@ public:
     };
     struct Partition {
         std::string name = {};
-        std::string topic_id = {};  // Empty once the topic is deleted.
+        std::string topic_id = {};  // The string is cleared when the topic is deleted.
         /// The processes that consider themselves the leader, including paused processes.
         std::set<sim::ProcessId> leaders = {};
         std::optional<sim::ProcessId> last_leader = std::nullopt;
@@ -107,8 +107,8 @@ public:
     std::vector<PartitionOutage> summarize() const;
     /// Returns the total number of elections in user partitions.
     std::int64_t elections() const;
-    /// Returns the number of elections before the first fault. Returns 0 unless a controller
-    /// considered a broker dead during that time.
+    /// Returns the number of elections before the first fault, provided that a controller
+    /// considered a broker dead before that fault. Otherwise, returns 0.
     std::int64_t elections_without_fault() const { return is_unstable_ ? calm_elections_ : 0; }
 
     /// Returns all partitions that ever had a leader, including internal partitions.
@@ -118,7 +118,8 @@ public:
     Group group(const std::string& id) const {
         return groups_.contains(id) ? groups_.at(id) : Group();
     }
-    /// Computes RunImpact::rebalances.
+    /// Returns the number of rebalances of each consumer group. RunImpact::rebalances describes how
+    /// they are counted.
     std::map<std::string, std::int64_t> rebalances() const;
     std::vector<TimeSpan> without_controller() const {
         return without_controller_.times(run_.now());

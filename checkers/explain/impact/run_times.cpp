@@ -28,7 +28,7 @@ void RunTimes::on_event(const Events& event) {
 }
 
 void RunTimes::on_failure(const Events& event) {
-    // If a client keeps retrying, its rejections are at most this far apart.
+    // Rejections of a client that are at most this far apart count as one series of retries.
     constexpr sim::Duration kBetweenRejectionsMost = sim::Duration::seconds(5);
     constexpr sim::Duration kBackoffAfterRejection = sim::Duration::seconds(1);
     const auto found = processes_.find(run_.trace().name(event.emitter->process));

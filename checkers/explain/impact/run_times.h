@@ -32,7 +32,8 @@ public:
                 model::BrokerRegistrationFailed>>;
 
     struct Absence {
-        TimeSpan span;     // Ends at never() if the absence has not ended.
+        /// If the process is still absent, the span ends at the special value never().
+        TimeSpan span;
         std::string text;  // "broker-1 was down (crashed)"
         bool is_in_order;  // True if the process exited normally.
     };
@@ -56,10 +57,10 @@ public:
     /// Returns true if one absence covers half of the span or more.
     bool was_mostly_absent(std::string_view process, TimeSpan span) const;
 
-    /// A client that retries can be rejected many times in a row, for logins or for requests.
-    /// Returns the series of rejections that overlaps `span` most, or null if no series covers at
-    /// least half of the span. The text of the result gives the reason for the first rejection.
-    /// Rejections for topics other than `topic` do not count.
+    /// Returns the series of rejected logins or requests of `client` that overlaps `span` most.
+    /// Returns null if no series covers at least half of the span. A series arises when a client
+    /// keeps retrying. Rejections for topics other than `topic` do not count. The `text` of the
+    /// result gives the reason for the first rejection.
     const Absence* rejection_of(std::string_view client, std::string_view topic,
                                 TimeSpan span) const;
     /// Returns the last time within `span` at which a request from `client` to `node` timed out.
@@ -82,8 +83,9 @@ private:
     std::string why_rejected(const std::string& client, const Events& event) const;
 
     const RunState& run_;
-    /// The times, indexed by event id. An event whose type is not in `Events` gets the time of the
-    /// previous entry. The first entries can therefore be never().
+    /// The time of each event, indexed by event id. If an event's type is not in `Events`, its
+    /// entry repeats the previous entry. Until the first event of a type in `Events`, the entries
+    /// can hold the special value never().
     state::PackedVector<sim::Instant> times_ = state::PackedVector<sim::Instant>(8);
     std::map<std::string, Process, std::less<>> processes_;
 };

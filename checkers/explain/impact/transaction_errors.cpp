@@ -24,10 +24,12 @@ using state::Transaction;
 
 namespace {
 
-/// Says whether a request took effect. Empty if the run does not show the answer.
+/// Says whether a request took effect. The value is std::nullopt if the run does not show whether
+/// it did.
 using Applied = std::optional<bool>;
 
-/// The maximum number of commits from other members that a search looks past.
+/// Limits the search that matches a commit request with the coordinator's write. The search looks
+/// past at most this many commits from other group members.
 constexpr std::size_t kCommitsInBetweenMost = 50;
 
 Applied was_written(const Ledger& ledger, SendRef ref) {
@@ -51,8 +53,8 @@ Applied was_written(const Ledger& ledger, SendRef ref) {
 Applied was_done(const Transaction& transaction, const TransactionTally& tally) {
     const bool is_commit = transaction.asked == Transaction::End::kCommit;
     if (tally.is_committed()) return is_commit;
-    // If an abort was rejected, a coordinator or a new producer may have aborted the transaction
-    // earlier.
+    // If the request to abort was rejected, an aborted transaction does not prove that the request
+    // took effect. A coordinator or a new producer may have aborted the transaction earlier.
     const bool is_refused = transaction.outcome == model::TransactionOutcome::kRefused;
     if (tally.is_aborted() && (is_commit || !is_refused)) return !is_commit;
     return std::nullopt;

@@ -96,7 +96,8 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
         std::erase_if(group.members,
                       [&](const auto& each) { return each.second.assigned_at < latest; });
     }
-    // The generation count restarts if a group is new, was loaded, or changed its protocol.
+    // Do not compare with the previous state if the group is new, was loaded, or changed its
+    // protocol. The generation count restarts in these cases.
     if (!fact.from.empty() && group.protocol == fact.protocol) check_step(fact, group);
     group.protocol = fact.protocol;
     group.state = fact.to;
@@ -115,7 +116,7 @@ void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group)
                 fmt::format("a legal state after {}", group.state),
                 fmt::format("{} -> {}", fact.from, fact.to), group.changed_at);
     }
-    if (fact.to == "Dead") return;  // A deleted group has no generation.
+    if (fact.to == "Dead") return;  // A deleted group has no generation to check.
     const bool is_new = fact.to == "CompletingRebalance" && group.is_classic();
     const std::int32_t least = group.generation + (is_new ? 1 : 0);
     if (fact.generation < least) {
@@ -154,8 +155,9 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
         }
         group.removed.erase(removed);
     }
-    // The coordinator may have silently dropped an earlier group with this id, because it could not
-    // write that group's first record. Forget that group's member with this instance id.
+    // A coordinator silently drops a new group if it cannot write the group's first record. The
+    // checker may still list members of such a dropped group. So forget any listed member that has
+    // the same instance id as the new member.
     if (group.is_classic() && fact.generation == 0 && !fact.instance.empty()) {
         std::erase_if(group.members,
                       [&](const auto& each) { return each.second.instance == fact.instance; });
@@ -172,8 +174,9 @@ void GroupChecker::on(const GroupMemberAdded& fact, Group& group) {
 }
 
 void GroupChecker::on(const GroupMemberRemoved& fact, Group& group) {
-    // The checker does not know the instance id of a member that was loaded from the log. Keep the
-    // member id until the next GroupMemberAdded event supplies the instance id.
+    // Remember the id of a replaced static member until the next GroupMemberAdded event supplies
+    // its instance id. The checker does not know the instance id yet if the member was loaded from
+    // the log.
     if (fact.reason == MemberRemoval::kReplaced) group.just_replaced = fact.member;
     group.members.erase(std::string(fact.member));
     group.removed.insert_or_assign(std::string(fact.member), violations_.event());
@@ -229,7 +232,8 @@ void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) 
                                  : member           ? member->epoch
                                                     : fact.generation;
     if (fact.generation == current) return;
-    // An older member epoch is valid for partitions that the member still owns.
+    // With the new group protocol, a member may commit with an older member epoch if it still owns
+    // the partition.
     const bool still_has = !group.is_classic() && fact.generation < current && member &&
                            member->partitions.contains(fact.partition);
     if (still_has) return;

@@ -34,10 +34,10 @@ OffsetsChecker::Log& OffsetsChecker::log_of(std::string_view group) {
     return logs_[partition->second];
 }
 
-/// Updates a group's pending offsets when the group's coordinator has a new epoch. For example,
-/// broker 1 leads in epoch 1, and broker 2 leads in epoch 2 without broker 1 noticing. Broker 1 is
-/// then elected in epoch 3, and does not reload its log. The records of epoch 2 are missing from
-/// that log.
+/// Updates a group's pending offsets if its coordinator has a new epoch but has not reloaded its
+/// log. For example, broker 1 leads in epoch 1. Broker 2 then leads in epoch 2, but broker 1 does
+/// not notice. If broker 1 is elected in epoch 3, it does not reload its log, which is missing the
+/// records of epoch 2.
 void OffsetsChecker::follow_epoch(std::string_view group, std::int32_t epoch) {
     const auto pending = pending_.find(group);
     if (pending == pending_.end() || epoch <= log_of(group).coordinator_epoch) return;
@@ -87,7 +87,8 @@ void OffsetsChecker::decide(const model::PendingOffsetsDecided& fact) {
     const auto is_decided = [&](const Pending& each) {
         return each.producer_id == fact.producer_id && each.written_at < fact.written_at;
     };
-    // The marker may have been written in an earlier epoch than the reporting coordinator's epoch.
+    // Look up the marker's epoch in the log, because that epoch may be earlier than the epoch of
+    // the coordinator that reports the marker.
     const EpochRuns& log = shadows_.log_of_leader(topic_.partition_of(fact.group),
                                                   model::LeaderEpoch(fact.coordinator_epoch));
     const std::int32_t epoch = log.epoch_at(fact.written_at).value_or(fact.coordinator_epoch);
@@ -132,7 +133,8 @@ void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOff
 void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
     const auto found = pending_.find(fact.group);
     if (!fact.require_stable || found == pending_.end()) return;
-    // The checker tracks the pending offsets only for the log of the latest coordinator.
+    // Skip a response from a replaced coordinator, because the checker tracks the pending offsets
+    // only for the log of the latest coordinator.
     if (fact.coordinator_epoch < log_of(fact.group).coordinator_epoch) return;
     for (const Pending& each : found->second.present) {
         const bool is_known = fact.coordinator_epoch >= each.coordinator_epoch;

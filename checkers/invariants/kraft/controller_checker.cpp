@@ -91,7 +91,8 @@ void ControllerChecker::on(const MetadataApplied& fact) {
 }
 
 void ControllerChecker::note_committed(std::int64_t begin, Run run) {
-    // If the quorum has lost committed metadata, it commits different records at the same offsets.
+    // After the quorum has lost committed metadata, it commits different records at the same
+    // offsets. Forget the old records at these offsets.
     if (quorum_.metadata_lost()) {
         std::erase_if(committed_, [&](const auto& old) {
             return begin <= old.first && old.first < run.end && old.second.epoch != run.epoch;

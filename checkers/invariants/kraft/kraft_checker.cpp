@@ -174,8 +174,9 @@ void KraftChecker::on(const KraftStateChanged& fact) {
     const bool nothing_stored = !node.stored && fact.epoch == 0 && !fact.voted && !fact.leader;
     const bool as_stored = node.stored && node.stored->epoch == fact.epoch &&
                            node.stored->voted == fact.voted && node.stored->leader == fact.leader;
-    // The first state after a start is exempt, because a node may crash after it replaces the file
-    // but before it emits the event.
+    // The first state after a start need not match the stored state that the checker knows. The
+    // node may have crashed after it replaced the quorum-state file, but before it emitted the
+    // event for that write.
     if (!as_stored && !nothing_stored && !is_first) {
         violate(Invariant::kQuorumEpochStored, fact.node,
                 fmt::format("is in epoch {} and has not stored it", fact.epoch));
@@ -414,7 +415,8 @@ std::size_t KraftChecker::majority() const {
 
 // --- Logs.
 
-/// If a node finds a snapshot but no segment, the checker treats this as loading an empty log.
+/// Handles a node that starts with a snapshot but no log segment. The checker treats the new log
+/// like an empty log that was loaded from the disk.
 void KraftChecker::on(const LogCreated& fact) {
     if (fact.log_start == 0) return;
     LogLoaded empty{};
@@ -440,8 +442,8 @@ void KraftChecker::on(const LogLoaded& fact) {
     if (fact.log_end >= before) return;
     const bool is_single_voter = voters_.size() == 1 && voters_.contains(fact.broker);
     if (is_single_voter && node.forgetful_up_to && fact.log_end < committed_end_) {
-        // A single voter commits records before they are on its disk, so it can lose committed
-        // records without any election.
+        // The only voter of a quorum commits records before they are on its disk, so it can lose
+        // committed records without any election. Stop counting the lost records as committed.
         committed_.erase(committed_.lower_bound(fact.log_end), committed_.end());
         committed_end_ = fact.log_end;
         if (leader_high_watermark_) {

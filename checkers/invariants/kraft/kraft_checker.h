@@ -85,7 +85,8 @@ private:
         /// The node's vote in each epoch, kept across restarts.
         std::map<std::int32_t, std::int32_t> votes;
         std::optional<model::KraftElectionWon> won;
-        /// Set while the node is forgetful. The value is the last epoch in which it may have voted.
+        /// Set if the node has lost synced data and has not recovered yet. The value is the last
+        /// epoch in which the node may have voted before the loss.
         std::optional<std::int32_t> forgetful_up_to;
     };
 
@@ -142,7 +143,7 @@ private:
     /// The voters that granted a vote or pre-vote, by (epoch, candidate, pre-vote).
     std::map<std::tuple<std::int32_t, std::int32_t, bool>, std::set<std::int32_t>> grants_;
     std::set<std::pair<std::int32_t, std::int32_t>> forgetful_grants_;  // Pairs of epoch and voter.
-    /// The first election that needed the vote of a forgetful voter.
+    /// The first election that was won only with the vote of a voter that had lost synced data.
     std::optional<FatalElection> risky_election_;
     std::optional<FatalElection> metadata_lost_;
 };

@@ -171,10 +171,11 @@ void IndexChecker::on(const SegmentIndexed& fact, const ReplicaRef& replica_ref)
 void IndexChecker::on(const TimestampLookedUp& fact, const ReplicaRef& replica_ref) {
     Log* const log = find(replica_ref);
     if (!log || !is_judged(replica_ref) || log->files.known_from() > fact.log_start) return;
-    // The log start offset or the log end may have changed during the search.
+    // The log start offset may have moved while the broker was searching. If it did, the checks
+    // below are less strict.
     const bool moved = replica_ref.replica && replica_ref.replica->log_start != fact.log_start;
-    // Kafka searches only the first segment that has a matching timestamp. It does not try the next
-    // segment, even if all matches in the first one are below the log start offset.
+    // Expect a result only from the first segment that has a matching timestamp. Kafka does not try
+    // the next segment, even if all matches in the first segment are below the log start offset.
     const auto segment = log->files.segment_with_time(fact.timestamp_ms);
     const LogFiles::Batch* first =
         segment ? log->files.find_time(fact.timestamp_ms, fact.log_start, *segment) : nullptr;

@@ -87,7 +87,8 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
         batches.erase(first, batches.end());
     }
     batches.push_back(mark);
-    // After records were lost, the latest leader may reuse the offsets of deleted records.
+    // After records were lost, the latest leader may reuse the offsets of deleted records. Offsets
+    // from this batch onward therefore no longer count as removed.
     if (fact.leader_epoch == replica_ref.partition.epochs.rbegin()->first) {
         replica_ref.partition.removed.cut_end(fact.base);
     }
@@ -139,7 +140,8 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
 void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
     if (fact.end <= replica.log_start) return;
-    // DeleteRecords can move the log start offset into the middle of the batch.
+    // Look up the epoch at the batch's first remaining offset, because DeleteRecords can move the
+    // log start offset into the middle of the batch.
     const auto epoch = replica.runs.epoch_at(std::max(fact.base, replica.log_start));
     const WrittenInEpoch* written = epoch ? &replica_ref.partition.epochs[*epoch] : nullptr;
     if (written && written->forked_from) return;
@@ -183,8 +185,8 @@ std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std
     const auto written =
         epoch ? replica_ref.partition.epochs.find(*epoch) : replica_ref.partition.epochs.end();
     if (written == replica_ref.partition.epochs.end()) return cut_at;
-    // These offsets were written twice, and the checker does not know which batches this replica
-    // has.
+    // If the offsets from `forked_from` onward were written twice, the checker does not know which
+    // batches this replica has. Only the batches below that offset are certain to remain.
     if (const auto forked = written->second.forked_from;
         forked && *forked < cut_at && replica_ref.partition.label == kMetadataLabel) {
         return *forked;
@@ -239,7 +241,8 @@ void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
     replica.cleaned_end = 0;
     replica.runs.clear();
     replica.log_start = replica.end = fact.at;
-    // Later events about the high watermark and the recovery point refer to the new log.
+    // Move the high watermark and the recovery point now, because later events about them refer to
+    // the new, empty log.
     replica.high_watermark = fact.at;
     replica.recovery_point = std::min(replica.recovery_point, fact.at);
     replica.segments = {fact.at};
@@ -253,7 +256,8 @@ void LogChecker::on(const SegmentRolled& fact, ReplicaRef replica_ref) {
                 fmt::format("a segment that begins at the log end, {}", replica_ref.replica.end),
                 fmt::format("one that begins at {}", fact.base));
     }
-    // The base offsets of the segments are unknown after a restart.
+    // Add the new segment only if the earlier segments are known. After a restart, the checker does
+    // not know them, and the list stays empty.
     if (!segments.empty()) segments.push_back(fact.base);
 }
 
@@ -293,8 +297,9 @@ void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
     replica.move_log_start(fact.to);
-    // `removed` lists the offsets whose epochs a replica may have forgotten. The metadata log needs
-    // no such list, because a node deletes only records that its own snapshot covers.
+    // Remember the deleted offsets, because a replica may no longer know their leader epochs. This
+    // is not needed for the metadata log, where a node deletes only records that its own snapshot
+    // covers.
     if (replica_ref.partition.label != kMetadataLabel)
         replica_ref.partition.removed.add(fact.from, fact.to);
     check_bounds(replica_ref);
@@ -332,7 +337,8 @@ void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     const bool had_records = replica.exists && replica.end > replica.log_start;
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
-    // A metadata log does not need the records that its snapshot covers.
+    // A metadata log may lose the records below its new log start offset, because a snapshot covers
+    // them.
     const bool is_metadata = replica_ref.partition.label == kMetadataLabel;
     const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
     const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
@@ -384,7 +390,8 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     const ReplicaShadow& replica = replica_ref.replica;
     const std::int64_t end_max =
         replica.before_cut ? std::max(replica.end, replica.before_cut->end) : replica.end;
-    // Checksums do not cover offsets, so a damaged offset can have any value.
+    // Accept any log end offset if the log is damaged. A batch's checksum does not cover its
+    // offset, so a damaged offset can have any value.
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     if (!is_damaged && fact.log_end > std::max(end_max, fact.log_start)) {
@@ -394,13 +401,14 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     }
     const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
     std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
-    // A metadata log has a gap only if its controller lost the log. No metadata after the gap can
-    // be applied.
+    // A metadata log need not keep the records after a gap, because they cannot be applied. Such a
+    // gap arises only if the controller lost its log.
     if (replica_ref.partition.label == kMetadataLabel && !replica.gaps.empty()) {
         left = std::min(left, replica.gaps.front().begin);
     }
-    // The log may be empty if the damage is below the log start offset. A restart brings deleted
-    // records back if the log start offset was not durable, and recovery then finds the damage.
+    // Damage to records that were already deleted can leave the whole log empty. If the log start
+    // offset was not durable, a restart brings these records back, and recovery then finds the
+    // damage.
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
     const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
     if (fact.log_end < end_min) {
@@ -411,8 +419,8 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
 }
 
 /// Notes that a replica has lost its records from offset `from` onward. If the replica leads again
-/// in the same epoch, it may write different records at the same offsets. Earlier epochs can be
-/// reused too, because a controller that lost its whole log starts again at epoch 1.
+/// in the same epoch, it may write different records at the same offsets. If a controller lost its
+/// whole metadata log, this applies to all epochs, because the controller starts again at epoch 1.
 void LogChecker::fork(const ReplicaRef& replica_ref, std::int64_t from) {
     const auto note = [from](WrittenInEpoch& written) {
         written.forked_from = std::min(written.forked_from.value_or(from), from);

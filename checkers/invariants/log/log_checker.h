@@ -34,8 +34,8 @@ public:
 
     void on_event(const Events& event);
 
-    /// A function that returns true if a partition, such as "orders-0", may be compacted. If no
-    /// rule is set, all partitions may be compacted.
+    /// A function that returns true if a partition, such as "orders-0", may be compacted. Until
+    /// set_compaction_rule() is called, the checker allows compaction of every partition.
     using CompactionRule = std::function<bool(std::string_view partition)>;
     void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
 

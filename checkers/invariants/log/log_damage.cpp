@@ -42,8 +42,9 @@ void lower(std::optional<std::int64_t>& known, std::int64_t offset) {
     known = std::min(known.value_or(offset), offset);
 }
 
-/// Returns the log end offset that survives a power failure, assuming that all syncs worked. While
-/// a truncation is not durable, the old records may come back and replace all later records.
+/// Returns the log end offset that survives a power failure, assuming that all syncs worked.
+/// Returns 0 if all records were deleted and that deletion is not durable yet. The old records may
+/// then come back and replace all later records.
 std::int64_t durable_end_of(const ReplicaShadow& shadow) {
     if (shadow.is_restarting) return 0;
     return shadow.end_of_records_below(std::min(shadow.recovery_point, shadow.end));
@@ -80,8 +81,9 @@ void LogDamage::on_event(const Events& event) {
     }
 }
 
-/// Forgets the faults of a log that was just loaded, because the log's state is now known. Damage
-/// below the log end offset is not forgotten.
+/// Forgets which records faults may have removed from a log that was just loaded, because the load
+/// has shown what the log really contains. Damaged records that are still in the log are
+/// remembered.
 void LogDamage::forget_what_was_read() {
     Log& log = logs_[just_read_->first];
     log.lost_from.reset();
@@ -154,14 +156,16 @@ void LogDamage::lose_power(const ReplicaRef& replica_ref) {
         has_records = has_records || path.find("checkpoint") == std::string::npos;
     }
     from = std::min(from, std::exchange(replica_ref.log.lost_pages_from, {}).value_or(from));
-    // A node applies its whole metadata log, so a gap in that log cannot go unnoticed.
+    // Check whether the power failure may leave an unnoticed gap in the log. The metadata log is
+    // excluded, because a node applies that whole log and would notice a gap.
     const bool leaves_gap =
         has_records && from < durable_end && replica_ref.partition.label != kMetadataLabel;
     if (undoes_truncation || leaves_gap) lower(replica_ref.log.undone_from, from);
     if (from >= std::max(replica_ref.shadow.end, durable_end)) return;
     lower(replica_ref.log.lost_from, from);
-    // The last argument says whether synced records may be lost. The recovery point alone cannot
-    // tell, because a restart resets it. So the end offset of the last load is checked too.
+    // The last argument of hit() says whether synced records may be lost. `durable_end` alone is
+    // not enough to decide this, because it depends on the recovery point, which a restart resets.
+    // So records that the log had when it was last loaded count as synced too.
     hit(replica_ref, from,
         from < durable_end || (has_records && from < replica_ref.log.loaded_end));
 }
@@ -189,7 +193,7 @@ void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
                                                      : shadow.log_start;
         if (!lies) {
             if (segment && shadow.before_cut) replica_ref.log.has_lost_truncation = true;
-            // The pages of earlier syncs that had no effect are also lost.
+            // If the disk ignored earlier syncs of this file, the data of those syncs is lost too.
             const auto earlier = replica_ref.log.unsynced.find(path);
             if (earlier != replica_ref.log.unsynced.end())
                 lower(replica_ref.log.lost_pages_from, earlier->second);
@@ -220,7 +224,8 @@ void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view p
     const auto segment = is_expendable(path) ? std::nullopt : segment_of(path);
     if (!segment || fact.size == 0 || fact.pages_torn + fact.pages_lost == 0) return;
     for_logs_with(fact.host, path, [&](const ReplicaRef& replica_ref) {
-        // The segments are unknown after a restart.
+        // The base offsets of the log's segments. The list is empty after a restart, because the
+        // segments are then unknown.
         const std::vector<std::int64_t>& bases = replica_ref.shadow.segments;
         const std::int64_t end = *segment + 1;
         const auto next = std::ranges::lower_bound(bases, end);
@@ -264,8 +269,8 @@ void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit vis
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists || processes_.node(model::BrokerId(broker)).host != host) continue;
             Log& log = logs_[{partition.number, broker}];
-            // `all` is the broker's log directory, such as "/data". All logs in it depend on that
-            // directory and on its checkpoint files.
+            // A log also depends on its parent directory (`all`, such as "/data") and on the
+            // checkpoint files in that directory.
             const std::string_view all = parent_of(log.directory);
             const bool has_it = path.empty() || path == log.directory || path == all ||
                                 parent_of(path) == log.directory ||

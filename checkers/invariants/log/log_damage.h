@@ -41,7 +41,8 @@ public:
               const IndexChecker& indexes)
         : trace_(trace), shadows_(shadows), processes_(processes), indexes_(indexes) {}
 
-    /// Starts a new event. Must be called for every event, before any checker sees the event.
+    /// Tells this object that the checking of a new event begins. Must be called for every event,
+    /// before any checker sees the event.
     void begin(sim::EventId event);
     /// Requires: The ReplicaShadows have not been updated for this event yet.
     void on_event(const Events& event);
@@ -56,16 +57,16 @@ public:
     const std::vector<Hit>& hits() const { return hits_; }
 
     /// Returns the first offset that faults may have removed from a log since the log was last
-    /// loaded. During the event that creates or loads the log, the result still includes the
-    /// earlier faults.
+    /// loaded. Creating or loading the log clears this value, but only from the next event onward,
+    /// so that the checkers can still use it for that event.
     std::optional<std::int64_t> lost_from(const PartitionShadow& partition,
                                           std::int32_t broker) const;
     /// Returns the first damaged offset on the broker's disk. Followers and consumers cannot read
     /// this offset until another replica becomes the leader.
     std::optional<std::int64_t> damaged_at(const PartitionShadow& partition,
                                            std::int32_t broker) const;
-    /// Returns the first offset at which a power failure may have undone a sync. The value is
-    /// cleared when the log is loaded.
+    /// Returns the first offset at which a power failure may have reverted changes that were
+    /// reported as synced. The value is cleared when the log is loaded.
     std::optional<std::int64_t> undone_from(const PartitionShadow& partition,
                                             std::int32_t broker) const;
     /// Returns true if the broker has had a failed log directory, and already has a log of this
@@ -88,16 +89,20 @@ private:
         /// The files and directories that the disk wrongly reported as synced. Each path maps to
         /// the first offset that a power failure would remove.
         std::map<std::string, std::int64_t> unsynced = {};
-        /// The first offset whose pages a sync has lost. A later sync does not repair this loss.
+        /// The first offset whose data was lost because a faulty sync discarded the file's pages. A
+        /// later sync does not repair this loss.
         std::optional<std::int64_t> lost_pages_from = std::nullopt;
         std::optional<std::int64_t> damaged_from = std::nullopt;
-        std::optional<std::int64_t> lost_from = std::nullopt;  // Set by a power failure or a wipe.
-        /// The first offset at which a power failure may have undone a sync. The value is cleared
-        /// when the log is loaded.
+        /// The first offset that a power failure or a disk wipe may have removed.
+        std::optional<std::int64_t> lost_from = std::nullopt;
+        /// The first offset at which a power failure may have reverted changes that were reported
+        /// as synced. The value is cleared when the log is loaded.
         std::optional<std::int64_t> undone_from = std::nullopt;
         std::uint64_t struck_at = 0;
         bool has_unsynced_truncation = false;
-        bool has_lost_truncation = false;  // True if the sync of a truncation lost its pages.
+        /// True if a faulty sync discarded a segment's pages before a truncation was durable. A
+        /// power failure may then undo the truncation.
+        bool has_lost_truncation = false;
     };
     struct ReplicaRef {
         const PartitionShadow& partition;
@@ -127,8 +132,8 @@ private:
     const IndexChecker& indexes_;
     std::map<ReplicaKey, Log> logs_;
     std::vector<Hit> hits_;
-    /// The host and directory of each new log whose topic id is not synced yet. If a power failure
-    /// loses the topic id, the broker sets the log aside.
+    /// The host and directory of each new log whose topic id (in partition.metadata) did not reach
+    /// the disk. If a power failure loses the topic id, the broker stops using the log.
     std::set<std::pair<std::optional<sim::HostId>, std::string>> without_topic_id_;
     std::set<std::int32_t> had_failed_directory_;  // Broker ids.
     std::uint64_t now_ = 0;                        // The id of the current event.

@@ -88,7 +88,8 @@ void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaLoca
                 fmt::format("no deletion above the high watermark {}", replica.high_watermark),
                 segment());
     }
-    const auto& segments = replica.segments;  // Empty if the segments are unknown.
+    // The base offsets of the log's segments. The list is empty if the checker does not know them.
+    const auto& segments = replica.segments;
     const bool is_first = segments.empty() || (segments.front() == fact.base &&
                                                (segments.size() == 1 || segments[1] == fact.end));
     if (!is_first) {

@@ -20,11 +20,14 @@ namespace assize::checkers {
 
 /// The retention limits that a broker applies to a partition.
 struct RetentionTerms {
-    std::optional<std::int64_t> ms = std::nullopt;     // retention.ms. Empty if unlimited.
-    std::optional<std::int64_t> bytes = std::nullopt;  // retention.bytes. Empty if unlimited.
+    /// retention.ms, or std::nullopt if there is no time limit.
+    std::optional<std::int64_t> ms = std::nullopt;
+    /// retention.bytes, or std::nullopt if there is no size limit.
+    std::optional<std::int64_t> bytes = std::nullopt;
     /// How far the broker's wall clock is ahead. Negative if the clock is behind.
     std::int64_t clock_ahead_ms = 0;
-    sim::Duration date_shift = sim::Duration::zero();  // See RunConfig::date_shift.
+    /// The calendar date at which the run starts, as the time since 1 January 2026.
+    sim::Duration date_shift = sim::Duration::zero();
     /// The minimum age at which compaction may remove a marker (delete.retention.ms). The value is
     /// zero if that setting was changed, or if any clock was ever wrong.
     sim::Duration marker_age = sim::Duration::zero();
@@ -39,8 +42,8 @@ struct Deletion {
     Limit limit;
     /// True if the deletion was due according to the true time, rather than the broker's clock.
     bool is_due = true;
-    /// Describes the wrong clock that caused an early deletion. Empty if the deletion was due, or
-    /// if no clock explains it.
+    /// Describes the wrong clock that made the broker delete the records too early. The string is
+    /// empty if the deletion was not early, or if no wrong clock explains it.
     std::string early_because = {};
     sim::EventId event{0};
 };
@@ -68,7 +71,8 @@ public:
     /// std::nullopt if the limits are unknown.
     using Rule = std::function<std::optional<RetentionTerms>(std::string_view partition,
                                                              std::int32_t broker, sim::Instant at)>;
-    /// Sets the rule. If no rule is set, every deletion counts as due.
+    /// Sets the function that provides the retention limits. Without such a function, no deletion
+    /// counts as too early.
     void set_rule(Rule rule) { rule_ = std::move(rule); }
     std::optional<RetentionTerms> terms(std::string_view partition, std::int32_t broker,
                                         sim::Instant at) const {

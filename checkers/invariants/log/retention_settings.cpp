@@ -94,8 +94,8 @@ void RetentionSettings::on(const model::ConfigChanged& fact) {
 }
 
 void RetentionSettings::on(const model::MetadataApplied& fact, sim::Instant at) {
-    // A decision never takes effect if its controller was replaced before the decision was
-    // committed.
+    // Drop each change of a setting whose offset now holds a record of another epoch. The
+    // controller was replaced before it could commit that change, so the change never takes effect.
     for (std::size_t i = 0; i < fact.epochs.size() && i < fact.epoch_begins.size(); ++i) {
         const std::int64_t end =
             i + 1 < fact.epoch_begins.size() ? fact.epoch_begins[i + 1] : fact.end;

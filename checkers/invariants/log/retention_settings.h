@@ -37,18 +37,21 @@ public:
                                         sim::Instant at) const;
 
 private:
-    /// A change of a dynamic setting. `offset` is its offset in the metadata log, or its zxid.
+    /// A change of a dynamic setting. With KRaft, `offset` is the change's offset in the metadata
+    /// log. With ZooKeeper, `offset` is the change's zxid.
     struct Change {
         std::int64_t offset;
         std::int32_t epoch;  // The controller's epoch.
-        std::string topic;   // Empty if the setting is a default for all topics.
+        /// The topic's name, or an empty string if the setting is a default for all topics.
+        std::string topic;
         std::string key;
         std::optional<std::string> value;
     };
     /// The part of the metadata log that a broker has applied.
     struct Applied {
         std::int64_t end = 0;
-        /// The value of `end` before the broker last applied a change of a setting.
+        /// How far the broker had applied the metadata log just before it applied its latest change
+        /// of a setting.
         std::int64_t end_before = 0;
         sim::Instant changed_at = sim::Instant::origin();
     };

@@ -124,7 +124,8 @@ void ProducerChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) 
     if (!log) return;
     log->known.cleaned_end = std::max(log->known.cleaned_end, fact.end);
     for (auto& [id, producer] : log->known.producers) {
-        // Compaction keeps no batch for a producer that has expired.
+        // If the producer has expired, compaction keeps none of its batches, so any of its batches
+        // in the compacted range may be missing.
         if (!producer.memory)
             producer.compacted_below = std::max(producer.compacted_below, fact.end);
         if (producer.history.size() > 0) producer.cleaned_to = producer.history.last().end();
@@ -133,9 +134,11 @@ void ProducerChecker::on(const LogCleaned& fact, const ReplicaRef& replica_ref) 
 
 // --- Rebuilt states ------------------------------------------------------------------------
 
-/// Removes the batches above `end` from the known state. Compaction keeps a producer's last
-/// batches, but may delete its earlier ones. A truncation may then remove those last batches.
-/// Afterwards, the checker cannot rely on any of the producer's batches in the compacted part.
+/// Forgets the batches above `end`, because the log was truncated at that offset.
+///
+/// Compaction keeps a producer's last batches, but may delete the earlier batches. If the
+/// truncation removes those last batches, any of the producer's batches in the compacted part of
+/// the log may therefore be missing.
 void ProducerChecker::cut(Known& known, std::int64_t end) {
     for (auto& [id, producer] : known.producers) {
         producer.history.cut(end);

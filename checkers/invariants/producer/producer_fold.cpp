@@ -56,11 +56,12 @@ std::optional<ProducerMemory> ProducerHistory::fold() const {
 
 namespace {
 
-constexpr std::int64_t kOther = -2;  // Stands for any value except the expected value.
+/// A placeholder for a field of a producer's state that differs from the wanted value.
+constexpr std::int64_t kOther = -2;
 
-/// Replaces each field that differs from `wanted` with kOther. Such a field cannot match unless a
-/// later batch changes it, so its exact value does not matter. The replacement keeps the number of
-/// distinct states small.
+/// Returns `memory` with kOther in each field that differs from `wanted`. The exact value of such a
+/// field does not matter, because the field can match only if a later batch overwrites it. The
+/// replacement keeps the number of distinct states small.
 std::optional<ProducerMemory> compared(std::optional<ProducerMemory> memory,
                                        const std::optional<ProducerMemory>& wanted) {
     if (!memory) return memory;
@@ -82,7 +83,7 @@ std::optional<ProducerMemory> compared(std::optional<ProducerMemory> memory,
 
 bool ProducerHistory::allows(const std::optional<ProducerMemory>& memory,
                              const Missing& missing) const {
-    if (fold() == memory) return true;  // The common case.
+    if (fold() == memory) return true;  // Usually, no batch is missing.
     const auto marker = std::ranges::find(steps_.rbegin(), steps_.rend(),
                                           ProducerStep::Kind::kMarker, &ProducerStep::kind);
     const bool may_be_empty = marker != steps_.rend() && marker->base < missing.markers_below;

@@ -29,16 +29,18 @@ std::string to_string(const std::optional<ProducerMemory>& memory);
 struct ProducerStep {
     enum class Kind : std::uint8_t { kData, kTransactional, kControl, kMarker };
     std::int64_t base;
-    std::int32_t count;                   // The number of offsets.
-    std::int32_t last_sequence;           // -1 if the batch has no sequence numbers.
-    std::int32_t coordinator_epoch = -1;  // Set only for markers.
+    std::int32_t count;  // The number of offsets.
+    /// The batch's last sequence number, or -1 if the batch has no sequence numbers.
+    std::int32_t last_sequence;
+    std::int32_t coordinator_epoch = -1;  // Set only for transaction markers.
     std::int16_t epoch = 0;
     Kind kind = Kind::kData;
 
     std::int64_t end() const { return base + count; }
 };
 
-/// Adds a batch to the state. A new epoch resets the sequence, and a marker ends the transaction.
+/// Updates a producer's state (`memory`) with one batch. A new producer epoch resets the sequence
+/// number, and a marker ends the transaction.
 /// Source: Kafka, ProducerStateEntry and ProducerAppendInfo.
 void remember(std::optional<ProducerMemory>& memory, const ProducerStep& step);
 
@@ -57,16 +59,20 @@ public:
     /// Returns the state after all batches.
     std::optional<ProducerMemory> fold() const;
 
-    /// Describes which batches may be missing from the files that a state is rebuilt from.
+    /// Describes which batches may be missing from the disk when a broker rebuilds a producer's
+    /// state.
     struct Missing {
-        /// Any prefix of the batches that start below this offset may be missing.
+        /// Any number of the oldest batches may be missing, as long as they start below this
+        /// offset.
         std::int64_t first_below = 0;
         /// Any batch that starts below this offset may be missing, because the log was compacted.
         std::int64_t any_below = 0;
-        /// Markers below this offset may be empty, because compaction removes their content.
+        /// Transaction markers below this offset may be empty batches, because compaction removes a
+        /// marker's record.
         std::int64_t markers_below = 0;
     };
-    /// Returns true if `memory` can result from the batches in the files.
+    /// Returns true if a broker could rebuild the state `memory` from this producer's batches,
+    /// given that the batches described by `missing` may be absent.
     bool allows(const std::optional<ProducerMemory>& memory, const Missing& missing) const;
 
 private:

@@ -78,8 +78,8 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
     check(static_cast<std::int32_t>(now.isr.size()) < now.min_isr || now.elr.empty(),
           "no ELR when enough are in sync");
     check(!now.leader || contains(now.isr, *now.leader), "a leader that is in sync");
-    // A replica may be in both `adding` and `removing`. This happens if a reassignment is replaced
-    // by a reassignment back to the old replicas.
+    // We do not require `adding` and `removing` to be disjoint. A replica is in both lists if a
+    // reassignment is replaced by a reassignment back to the old replicas.
     if (!includes(now.replicas, now.adding) || !includes(now.replicas, now.removing)) {
         violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                         "replicas to add and to remove, of the replicas",
@@ -119,8 +119,9 @@ void CommittedPartitions::check_reassignment(const Partition& before, const Part
         are_apart(now.replicas, old.removing) && includes(now.replicas, old.adding);
     if (!completed) return;
     const auto& awaited = old.adding.size() < old.removing.size() ? now.replicas : old.adding;
-    // One change can both complete the reassignment and hold an unclean election. The election
-    // overwrites the ISR, so the checker also accepts the previous ISR in that case.
+    // One change can both complete the reassignment and elect a leader uncleanly. The unclean
+    // election overwrites the ISR, so in that case it is enough if the awaited replicas were in the
+    // previous ISR.
     if (includes(now.isr, awaited) || (now.unclean && includes(old.isr, awaited))) return;
     violations_.add(Invariant::kReassignmentEndsInSync, {label_in(now)},
                     fmt::format("all of {} in sync when the reassignment ends", list(awaited)),

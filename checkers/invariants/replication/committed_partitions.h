@@ -29,10 +29,12 @@ public:
         const model::PartitionChanged& state;
         PartitionShadow* logs;  // Null if unknown.
         sim::EventId decided_at;
-        /// True if only the replica assignment changed, and the assignment is stored separately
-        /// from the epochs.
+        /// True if only the replica assignment changed, so that the epochs need not increase. This
+        /// happens with ZooKeeper, which stores the assignment and the epochs in different znodes.
         bool is_of_assignment = false;
-        /// The ISR members that a leader may be told to ignore. Always empty with KRaft.
+        /// The replicas that a reassignment is removing or has removed. With ZooKeeper, a leader
+        /// may stop waiting for them while they are still in the ISR. With KRaft, the list is
+        /// always empty.
         std::vector<std::int32_t> leaving = {};
     };
     void commit(const Change& change);

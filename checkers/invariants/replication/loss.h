@@ -17,7 +17,9 @@ struct UndetectedDivergence {
         /// The replica's disk lost writes or a truncation that the disk had reported as synced.
         kFalseSync,
         kMissedMarker,  // Compaction removed a marker before the replica had copied it.
-        kSecondLog,     // The replica has a second log in a directory that had failed.
+        /// The broker has two logs of this partition, because one of its log directories had
+        /// failed.
+        kSecondLog,
         /// The replica truncated its log at an offset where compaction had left no record, and then
         /// restarted.
         kEmptyEnd,
@@ -82,7 +84,8 @@ struct Loss {
     std::optional<sim::EventId> ended_at = std::nullopt;
 
     bool is_legal() const { return cause != Cause::kNone; }
-    /// Returns true if the loss is in the partition that currently has this name.
+    /// Returns true if the loss is in the partition with this name. A loss in a deleted topic does
+    /// not count once the topic has been created again.
     bool is_in(std::string_view name) const { return partition == name && !ended_at; }
     /// Returns the reason why the loss is allowed. The result is empty if the loss is not allowed.
     std::string cause_in_words() const;

@@ -64,8 +64,9 @@ void LossOracle::on_event(const Events& event) {
     }
 }
 
-/// Stops counting deleted records as committed. These records can come back, because the next
-/// leader may be a replica that never learned the new log start offset.
+/// Stops counting records as committed once the latest leader has deleted them. The records may
+/// still reappear, because the next leader may be a replica that never learned the new log start
+/// offset.
 void LossOracle::on_log_start(const PartitionShadow& partition, const model::LogStartMoved& fact) {
     Ghost& ghost = ghost_of(partition);
     if (ghost.latest_leader == fact.broker) ghost.committed.cut_begin(fact.to);
@@ -112,8 +113,9 @@ std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionS
     const auto missing =
         partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start,
                                         std::min(shadow->end, ghost.committed_end));
-    // Removed (deleted or compacted) records were ignored above. They do count if they are beyond
-    // the end of the log, because the replica would reuse their offsets as a leader.
+    // The search above skips deleted and compacted records. If such records are beyond the
+    // replica's log end offset, they do count as missing, because the replica would reuse their
+    // offsets as a leader.
     return missing
                ? missing
                : ghost.committed.first_missing_in(shadow->runs, shadow->end, ghost.committed_end);
@@ -137,12 +139,12 @@ std::int64_t LossOracle::committed_end(const PartitionShadow& partition) const {
     return partition.number < ghosts_.size() ? ghosts_[partition.number].committed_end : 0;
 }
 
-/// Notes whether faults may have removed records from all eligible replicas. If so, a loss is
-/// allowed (rule O2 in loss_oracle.h). The loss stays allowed until the next replica becomes the
-/// leader, even if the logs change before then.
+/// Notes whether faults may have removed records from all replicas that are eligible as leaders. If
+/// so, committed records may be lost until the next leader starts, even if the logs change before
+/// then (rule O2 in loss_oracle.h).
 ///
-/// If a broker that was not eligible has been elected, damage to that broker's log does not allow a
-/// loss. Only the replicas that were eligible before the election count.
+/// Does nothing while a broker that was not eligible has been elected but does not lead yet. Only
+/// damage to the replicas that were eligible before that election can allow a loss.
 void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& ghost) {
     if (ghost.is_led_from_outside) return;
     Taints all;
@@ -150,8 +152,8 @@ void LossOracle::note_whether_all_lost(const PartitionShadow& partition, Ghost& 
         if (!is_tainted(partition, broker)) return;
         all.emplace(broker, ghost.tainted.at(broker));
     }
-    // Merge with the earlier result, because an ISR change that was in flight may have added
-    // another eligible replica since then.
+    // Add to the set of damaged replicas instead of replacing it. An ISR change that was in flight
+    // may have made another replica eligible since the set was last computed.
     if (!ghost.all_lost) ghost.all_lost.emplace();
     ghost.all_lost->merge(all);
 }
@@ -166,7 +168,8 @@ std::optional<std::int64_t> LossOracle::may_be_gone_from(std::string_view partit
     const Ghost* ghost = latest_ghost(partition);
     if (!ghost || !ghost->all_lost) return std::nullopt;
     if (ghost->all_lost->empty()) {
-        // No replica is eligible, because a change of min.insync.replicas has cleared the ELR.
+        // An empty set means that no replica is eligible, because a change of min.insync.replicas
+        // has cleared the ELR. The result then depends on whether a fault hit the latest leader.
         const auto& leader = ghost->latest_leader;
         const bool was_struck = leader && damage_.struck_at(*ghost->partition, *leader) > 0;
         return was_struck ? std::optional<std::int64_t>(0) : std::nullopt;

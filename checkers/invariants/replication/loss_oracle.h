@@ -71,7 +71,8 @@ public:
         Brokers last_known_elr = {};
         std::int32_t min_isr = 1;
         bool by_operator = false;  // True if an operator requested an unclean election.
-        /// True if a reassignment both adds and removes a replica.
+        /// True if the same replica is in both the adding and the removing replicas of a
+        /// reassignment.
         bool adds_removed_replica = false;
         Brokers leaving = {};  // The replicas that a reassignment is removing or has removed.
         sim::EventId decided_at{0};
@@ -83,9 +84,9 @@ public:
     /// A function that returns true if unclean.leader.election.enable is on for a partition, such
     /// as "orders-0".
     using UncleanRule = std::function<bool(std::string_view partition)>;
-    /// Sets the rule for unclean elections. If no rule is set, every unclean election is permitted.
-    /// Even with a rule, the oracle permits elections that an operator requested, and the election
-    /// of the last known leader (KIP-966).
+    /// Sets the function that says which partitions permit unclean elections. Without such a
+    /// function, every unclean election is permitted. Two kinds of elections are always permitted:
+    /// an election by an ElectLeaders request, and the election of the last known leader (KIP-966).
     void set_unclean_rule(UncleanRule rule) { may_elect_uncleanly_ = std::move(rule); }
 
     /// Sets the trackers of known bugs. If they are not set, no loss is attributed to a known bug.
@@ -100,12 +101,12 @@ public:
     /// its own election.
     void use_zookeeper() { has_zookeeper_ = true; }
 
-    // --- Called by the white box.
+    // --- Inputs from the invariant checkers.
 
     /// Requires: LogDamage has seen the event, and the ReplicaShadows have not been updated for it.
     void on_event(const Events& event);
-    /// If the nodes' internal events are not available, on_view() replaces all other calls. The
-    /// last reported state of a partition then counts as its current state.
+    /// on_view() is the only input of this class if the nodes' internal events are not available.
+    /// The last reported state of a partition then counts as its current state.
     using ViewEvents = EventOf<model::PartitionChanged>;
     void on_view(const ViewEvents& event);
     void on_in_force(PartitionShadow& partition, PartitionState state);
@@ -164,9 +165,9 @@ public:
     /// Returns true if an unclean election ended this leader epoch. The epoch's leader may not know
     /// about the election yet.
     bool was_uncleanly_replaced(const PartitionShadow& partition, std::int32_t leader_epoch);
-    /// Returns the first offset that may be lost in a partition, such as "orders-0". This function
-    /// covers the time after faults have hit all members of the ISR and the ELR, and before the
-    /// next leader starts. Only that leader's log will show what is really lost.
+    /// If faults have hit all members of the ISR and the ELR of a partition, such as "orders-0",
+    /// returns the first offset that may be lost. Returns std::nullopt once the next leader has
+    /// started, because that leader's log shows what is really lost.
     std::optional<std::int64_t> may_be_gone_from(std::string_view partition) const;
     /// Returns the event of the controller's decision that allows a loss with this cause. Returns
     /// std::nullopt if there is no such decision, or if a new leader has started after the
@@ -192,7 +193,8 @@ private:
     struct Unclean {
         sim::EventId at;
         Loss::Cause cause = Loss::Cause::kUncleanElection;
-        std::int64_t from = 0;  // The new leader must still have the records below this offset.
+        /// The new leader may be missing records only from this offset onward.
+        std::int64_t from = 0;
     };
     struct Ghost {
         const PartitionShadow* partition = nullptr;
@@ -215,8 +217,11 @@ private:
         /// True if a broker that was not eligible has been elected, but has not started to lead
         /// yet.
         bool is_led_from_outside = false;
-        std::optional<Taints> all_lost;  // Set while rule O2 allows a loss because of faults.
-        /// Allowed losses that do not include any committed record yet.
+        /// The replicas that faults have damaged. Set only while this damage allows the loss of
+        /// committed records.
+        std::optional<Taints> all_lost;
+        /// Possible losses of records that are not committed yet. Such a loss becomes real, and is
+        /// allowed, if a replaced leader still commits one of the records.
         std::vector<Loss> uncommitted_losses;
         /// The high watermarks that leaders reached after they were replaced, by leader epoch.
         std::map<std::int32_t, std::int64_t> late_high_watermarks = {};

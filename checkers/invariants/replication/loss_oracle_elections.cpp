@@ -48,8 +48,8 @@ void LossOracle::on_isr_proposed(const PartitionShadow& partition, std::int32_t 
 /// Source: Kafka, PartitionChangeBuilder.isValidNewLeader, which looks at the target ISR.
 bool LossOracle::is_from_outside(const Ghost& ghost, const PartitionState& state) {
     const PartitionState& before = *ghost.in_force;
-    // A cancelled reassignment can leave an ISR that contains only a fenced replica. That replica
-    // becomes the leader later.
+    // If `state` has no leader, check its ISR instead. A cancelled reassignment can leave an ISR
+    // that contains only a fenced replica, and that replica becomes the leader later.
     if (!state.leader) return !std::ranges::includes(before.eligible(), state.isr);
     if (state.leader == before.leader) return false;
     if (eligible_in(ghost).contains(*state.leader)) return false;
@@ -75,13 +75,14 @@ bool LossOracle::may_elect_last_leader(const PartitionShadow& partition,
                                [&](std::int32_t broker) { return is_tainted(partition, broker); });
 }
 
-/// Returns true if the configuration allows an unclean election, or an operator requested it.
+/// Returns true if the configuration allows an unclean election, or if an ElectLeaders request
+/// asked for the election.
 bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) const {
     return state.by_operator || !may_elect_uncleanly_ ||
            may_elect_uncleanly_(ghost.partition->label);
 }
 
-/// Notes which committed records the leader in the next state is allowed to be missing.
+/// Notes which committed records the leader that `state` names is allowed to be missing.
 /// Requires: The partition has an earlier committed state.
 void LossOracle::note_election(const PartitionShadow& partition, const PartitionState& state) {
     Ghost& ghost = ghost_of(partition);
@@ -94,8 +95,9 @@ void LossOracle::note_election(const PartitionShadow& partition, const Partition
     if (known) {
         if (known->deletes_logs && may_lose_since(partition.label, known->cause)) return;
         note_unclean(known->cause, known->from);
-        // The elected broker may briefly lead with a complete log before the log is deleted. The
-        // loss must therefore stay allowed for the next leader epoch too.
+        // If the logs are about to be deleted, the elected broker may still lead briefly with a
+        // complete log. The loss then appears in the next leader epoch, so it must be allowed in
+        // that epoch too.
         if (known->deletes_logs && state.leader) ++ghost.last_unclean_epoch;
         return;
     }
@@ -114,9 +116,9 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     const auto deleted = shadows_.last_deletion_named(topic_of(partition.label));
     if (!ghost.in_force && deleted) {
         for (Loss& loss : losses_) {
-            // The topic was created again, so the losses of the deleted topic end here. There is
-            // one exception. If metadata was lost, the deletion may have been undone. A loss then
-            // stays valid if its leader started after the deletion.
+            // The topic was created again, so losses in the deleted topic must no longer excuse
+            // missing records. However, a loss of metadata may have undone the deletion. In that
+            // case, keep each loss whose leader started after the deletion.
             const bool is_of_deleted = !metadata_lost_ || loss.elected_at < *deleted;
             if (loss.is_in(partition.label) && is_of_deleted) loss.ended_at = state.decided_at;
         }
@@ -134,7 +136,8 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
                                ? trackers_->why_tainted_may_join(partition, state.leader_epoch)
                                : std::nullopt;
         if (cause) note_overlooked(partition, joining, *cause);
-        // The broker that was elected last may start to lead after it has already left the ISR.
+        // Stop tracking unnoticed losses (`overlooked`) for brokers that have left the ISR. The
+        // broker that was elected last is an exception, because it may still start to lead.
         const bool may_lead_late = !state.leader && ghost.last_elected != ghost.latest_leader;
         std::erase_if(ghost.overlooked, [&](const auto& each) {
             return !state.isr.contains(each.first) &&
@@ -152,8 +155,8 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
     if (trackers_) trackers_->on_in_force(partition);
     Brokers now = all_eligible_in(ghost);
     now.insert(ghost.in_force->last_known_elr.begin(), ghost.in_force->last_known_elr.end());
-    // A replica with a damaged record stays tainted outside the ISR, because the record is still on
-    // its disk when the replica returns.
+    // Forget the faults of replicas that can no longer be elected. A replica with a damaged record
+    // is an exception, because the record is still on its disk when the replica rejoins the ISR.
     std::erase_if(ghost.tainted, [&](const auto& entry) {
         return !now.contains(entry.first) && !ghost.overlooked.contains(entry.first) &&
                !damage_.damaged_at(partition, entry.first);
@@ -187,7 +190,8 @@ const LossOracle::PartitionState* LossOracle::in_force(std::string_view partitio
     const Ghost* ghost = latest_ghost(partition);
     if (seen == view_.end() && !ghost) return nullptr;
     const PartitionState& state = seen != view_.end() ? seen->second : *ghost->in_force;
-    // A topic that is created again may have fewer partitions.
+    // Ignore a state from before the topic's last deletion. Such a state can remain if the topic
+    // was created again with fewer partitions.
     return state.decided_at < shadows_.last_deletion_named(topic_of(partition)) ? nullptr : &state;
 }
 

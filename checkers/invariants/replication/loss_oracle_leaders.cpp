@@ -22,8 +22,8 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 }  // namespace
 
 /// Returns the offset at which the new leader's log diverges from the old leader's log. The old
-/// leader acknowledges records until it learns of the election. Its records from this offset onward
-/// are lost.
+/// leader's records from this offset onward are lost. This includes records that the old leader
+/// acknowledges before it learns of the election.
 std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
                                            std::optional<std::int32_t> old_leader,
                                            std::int32_t leader) {
@@ -33,7 +33,8 @@ std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
     if (!old || !old->exists || old == now) return now->end;
     const std::int64_t begin = std::max(end_of_empty_beginning(*old), end_of_empty_beginning(*now));
     const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
-    // If the logs have no record in common, they may also differ in deleted or compacted records.
+    // Return 0 if the logs have no record in common, because they may then also differ in records
+    // that were deleted or compacted.
     return parting > begin ? parting : 0;
 }
 
@@ -55,7 +56,8 @@ void LossOracle::add_loss_by_difference(const PartitionShadow& partition, std::i
                        .difference = *difference});
 }
 
-/// Applies rule O3. Records that the new leader is missing no longer count as committed.
+/// Records that the new leader is missing are lost, and no longer count as committed (rule O3 in
+/// loss_oracle.h).
 std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, std::int32_t leader,
                                               std::int32_t leader_epoch, sim::EventId at) {
     Ghost& ghost = ghost_of(partition);
@@ -72,8 +74,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         ghost.all_lost = Taints{{leader, taint}};
     }
     const std::optional<Unclean> unclean = ghost.unclean;
-    // This broker may be starting late, after an unclean election has already replaced it. In that
-    // case, keep `unclean` for the winner of that election.
+    // An unclean election may already have replaced this broker before it starts to lead. In that
+    // case, do not clear `ghost.unclean`, because it applies to the winner of that election.
     if (leader_epoch >= ghost.last_unclean_epoch) ghost.unclean.reset();
     const std::optional<Taints> all_lost = std::exchange(ghost.all_lost, std::nullopt);
     const auto old_leader = std::exchange(ghost.latest_leader, leader);
@@ -96,8 +98,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
         if (all_lost) note_uncommitted_loss(partition, std::move(loss), *all_lost);
         return std::nullopt;
     }
-    // The logs may already differ below `missing`, because `missing` ignores records that
-    // compaction has removed.
+    // Find the first offset at which the leader's log conflicts with the committed records. This
+    // offset can be below `missing`, because `missing` ignores records that compaction has removed.
     const auto differs =
         log ? log->runs.first_conflict_with(ghost.committed, log_end) : std::nullopt;
     ghost.committed_end = std::min(missing.value_or(ghost.committed_end), log_end);
@@ -197,7 +199,9 @@ std::optional<Loss> LossOracle::add_loss_by_faults(Loss loss, std::int64_t log_e
     if (all_lost && taint != all_lost->end() && taint->second.from < loss.end) {
         Loss allowed = loss;
         const bool is_all_allowed = taint->second.from <= loss.begin;
-        // The log can end below the first committed record, among deleted or compacted ones.
+        // If the whole loss is allowed, it starts at the log end offset at the latest. That offset
+        // can be below the first missing record if the records in between were deleted or
+        // compacted.
         allowed.begin = is_all_allowed ? std::min(loss.begin, log_end) : taint->second.from;
         blame_faults(allowed, *all_lost);
         losses_.push_back(allowed);
@@ -272,7 +276,8 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
         if (!is_unclean || !loss.is_in(partition.label) ||
             loss.leader_epoch <= fact.leader_epoch.value())
             continue;
-        // A starting broker may still have old metadata for an epoch in which it has already led.
+        // Do not extend the loss if this epoch has had a leader before. A restarted broker may
+        // still have old metadata for an epoch in which it has already led.
         if (partition.leaders.contains(fact.leader_epoch.value())) return;
         loss.begin =
             std::min(loss.begin, divergence_offset(partition, fact.broker.value(), loss.leader));

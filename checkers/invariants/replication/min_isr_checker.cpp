@@ -25,7 +25,8 @@ void MinIsrChecker::on_event(const Events& event) {
         auto least = std::min<std::int64_t>(topic->min_insync_replicas, std::ssize(fact.replicas));
         const auto dynamic = lowest_.find(lowest_.contains(name) ? name : "");
         if (dynamic != lowest_.end()) least = std::min(least, dynamic->second);
-        // The run's configuration describes only the first topic with each name.
+        // If the topic was deleted and created again, accept a value as low as 1. The run's
+        // configuration describes only the original topic.
         if (shadows_.last_deletion_named(name)) least = std::min<std::int64_t>(least, 1);
         if (fact.min_isr >= least) return;
         violations_.add(Invariant::kMinIsrAsConfigured,

@@ -121,10 +121,10 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
         replica_ref.ghost.latest_leader = replica_ref.broker;
     } else if (replica.role == Role::kNone &&
                (is_overlooked || losses_.is_loss_legal(replica_ref.partition))) {
-        // A restarted broker is leading in an old epoch. This happens if the controllers lost their
-        // log or did not notice the restart. It also happens if the broker has not applied the
-        // newest metadata yet. In that last case, the broker is checked as a new leader only if the
-        // newest metadata names it as the leader too.
+        // A restarted broker is leading in an old epoch, for one of three reasons. The controllers
+        // lost their log, or they did not notice the restart, or the broker has not applied the
+        // newest metadata yet. If the broker is missing committed records, check it as a new
+        // leader, unless it has been replaced.
         const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
         const bool is_replaced = in_force && in_force->leader_epoch > epoch &&
                                  !(is_overlooked && in_force->leader == replica_ref.broker);
@@ -143,8 +143,9 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
                       .fetches_from = replica.fetches_from,
                       .fetches_since = replica.fetches_since};
     set_isr(replica_ref, replica, numbers_of(fact.isr));
-    // With ZooKeeper, the controller ends a reassignment in two steps. It first sends the new
-    // replica list to the leader, and then shrinks the ISR.
+    // Note the ISR members that are no longer assigned to the partition, because the leader need
+    // not wait for them. With ZooKeeper, the controller ends a reassignment in two steps. It first
+    // sends the new replica list to the leader, and then shrinks the ISR.
     // Source: Kafka 3.9, KafkaController.onPartitionReassignment.
     for (const std::int32_t broker : replica_ref.ghost.ever_leaving) {
         if (replica.isr.contains(broker) &&
@@ -369,8 +370,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         return;
     }
     if (losses_.was_uncleanly_replaced(replica_ref.partition, replica.epoch)) return;
-    // A producer may retry records that are already committed. Even a replaced leader may
-    // acknowledge such a retry at once.
+    // Check only the records that are not committed yet. If a producer retries committed records,
+    // even a replaced leader may acknowledge them at once.
     const auto uncommitted =
         runs.first_missing_in(losses_.committed(replica_ref.partition), begin, end);
     if (!uncommitted) return;
@@ -423,9 +424,10 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica
     const ReplicaRef there{replica_ref.partition, replica_ref.ghost, follower};
     const Replica& replica = replica_of(there);
     if (!shadow || !shadow->exists || shadow->cut_by_length) return;
-    // A fetch from an earlier process or an earlier epoch may arrive late.
+    // Skip a delayed fetch that the follower sent before a restart or in an earlier epoch.
     if (replica.role != Role::kFollower || replica.epoch != fact.leader_epoch.value()) return;
-    // The leader may still believe that the follower has records that it lost in a fault.
+    // Skip a fetch that may have been sent before a fault hit the follower. Such a fetch can claim
+    // records that the follower has since lost.
     const std::uint64_t struck = damage_.struck_at(replica_ref.partition, follower);
     if (struck > 0 && !is_sent_after(fact, struck)) return;
     if (shadow->end < fact.end_offset.value()) {
@@ -473,11 +475,13 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
         // If a fault occurred after the proposal, the controller must handle it, and the leader is
         // not to blame.
         if (damage_.struck_at(replica_ref.partition, broker) > leader.proposed_at) continue;
-        // The leader is also not to blame if a slow link delivered an old fetch after the fault.
+        // Skip a follower that lost records after it sent its last fetch. The leader cannot know of
+        // the loss, even if a slow link delivered that fetch after the fault.
         if (was_struck_since_fetch(replica_ref, leader, broker)) continue;
         if (has_new_replica(replica_ref, leader, broker)) continue;
-        // An earlier fault may have damaged a record, and a later restart may have truncated the
-        // log at that record.
+        // Skip a follower that lost records after the proposal because of an earlier fault. The
+        // fault may have damaged a record, and a restart may then have truncated the log at that
+        // record.
         if (shadow->lost_at.value() > leader.proposed_at &&
             losses_.is_tainted(replica_ref.partition, broker))
             continue;

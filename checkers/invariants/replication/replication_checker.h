@@ -53,7 +53,7 @@ private:
     };
     struct Replica {
         Role role = Role::kNone;
-        std::uint64_t since = 0;  // An event id.
+        std::uint64_t since = 0;  // The id of the event at which the replica took its role.
         std::int32_t epoch = -1;
         // These fields are used while the replica is the leader.
         Brokers isr = {};
@@ -79,7 +79,8 @@ private:
         std::int32_t latest_leader = -1;
         /// The highest high watermark of any leader, or -1 if there has been no leader.
         std::int64_t high_watermark_max = -1;
-        Brokers ever_leaving;  // The union of all PartitionState::leaving.
+        /// All replicas that a reassignment has ever removed or started to remove.
+        Brokers ever_leaving;
     };
     struct ReplicaRef {
         PartitionShadow& partition;

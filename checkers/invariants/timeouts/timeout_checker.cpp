@@ -243,7 +243,8 @@ void TimeoutChecker::check_followers(Process& node) {
 void TimeoutChecker::on_controller(const ClusterFacts& event, Duties& duties) {
     const Start now{event.at, event.id};
     if (const auto* activated = event.as<ControllerActivated>()) {
-        // A replaced controller does not know which brokers its successor has unfenced.
+        // Ignore a controller that has already been replaced, because it does not know which
+        // brokers its successor has unfenced.
         if (activated->epoch < controller_epoch_) return;
         controller_epoch_ = activated->epoch;
         duties.is_controller = true;
@@ -272,12 +273,14 @@ void TimeoutChecker::on_controller(const ClusterFacts& event, Duties& duties) {
 void TimeoutChecker::check_brokers(Process& node) {
     const sim::Duration timeout = node.timeouts->broker_session_timeout;
     std::erase_if(node.duties.unfenced, [&](const auto& broker) {
-        // The controller fences one broker at a time.
+        // The controller fences one broker at a time, so the time allowed for its reaction starts
+        // no earlier than its last fencing (`blocked_until`).
         Timer timer{.start = broker.second,
                     .timeout = timeout,
                     .check_interval = timeout / 8,
                     .blocked_until = node.duties.fenced_at};
-        // A delayed heartbeat renews the session at the time when the controller handles it.
+        // If an injected delay holds up a heartbeat, the session is renewed only when the
+        // controller handles the heartbeat. The timeout therefore starts after such delays.
         timer.start.at = node.duties.after_delays(
             timer.start.at, {DelayPoint::kRequestQueue, DelayPoint::kControllerEvent});
         if (!is_overdue(node, timer)) return false;
@@ -319,8 +322,8 @@ void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
     if (const auto* changed = event.as<GroupStateChanged>()) {
         Group& group = state_in(duties.groups, changed->group, offsets_topic_);
         if (changed->to == "Dead") group.members.clear();
-        // All sessions are renewed when a classic rebalance ends, or when the group changes its
-        // protocol.
+        // Restart the session timeouts of all members at each state change of a classic group. This
+        // covers the end of a rebalance and a change of protocol, which both renew the sessions.
         if (group.is_classic) {
             for (auto& [id, last] : group.members) last = now;
         }
@@ -345,7 +348,9 @@ void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
 void TimeoutChecker::check_members(Process& node) {
     for (auto& entry : node.duties.groups) {
         Group& group = entry.second;
-        // During a classic rebalance, members wait for responses and send no heartbeats.
+        // Skip a classic group that is rebalancing, because its members wait for responses and send
+        // no heartbeats. Skip groups with the new protocol if any group has overridden
+        // consumer.session.timeout.ms.
         if (group.is_classic ? !group.is_stable : has_session_of_group_) continue;
         std::erase_if(group.members, [&](const auto& member) {
             const auto known = members_.find(member.first);

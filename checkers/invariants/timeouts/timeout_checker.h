@@ -86,7 +86,7 @@ private:
         const PartitionShadow* partition;
         std::int64_t log_end;
         std::map<std::int32_t, Follower> followers = {};
-        /// The time of the last ISR change. Empty while a change is pending.
+        /// The time of the last ISR change, or std::nullopt while an ISR change is pending.
         std::optional<sim::Instant> isr_since = std::nullopt;
     };
     struct Group {
@@ -105,10 +105,10 @@ private:
         std::optional<std::int64_t> pending = std::nullopt;
         sim::Instant written_at = sim::Instant::origin();
     };
-    /// The work that is waiting at one delay point of a node.
+    /// The work that an injected delay is holding up at one point in a node's code.
     struct Delayed {
         std::int64_t waiting = 0;
-        /// The latest time at which the last wait ends.
+        /// The time by which all waits at this point have ended or will have ended.
         sim::Instant until = sim::Instant::origin();
     };
     /// The part of a node's state that is lost when its process ends.

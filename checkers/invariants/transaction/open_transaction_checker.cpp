@@ -69,9 +69,9 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
         open->last_epoch = epoch;
         return;
     }
-    // If `open` is set here, the broker may have forgotten that transaction. This batch then either
-    // continues it or starts a new one. In both cases, a transaction is open from this batch
-    // onward.
+    // If `open` is not null here, it is a transaction that the broker may have forgotten. This
+    // batch either continues that transaction or starts a new transaction. In both cases, a
+    // transaction is open from this batch onward, so the checker replaces the old entry.
     const bool may_continue = open != nullptr;
     if (open) transactions.erase(transactions.begin() + (open - transactions.data()));
     forget_committed(transactions, replica_ref);
@@ -144,7 +144,8 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
     if (!setup_ || !event.emitter || fact.reason != PositionReason::kReset) return;
     const ConsumerSetup* consumer = setup_->consumer(trace_->name(event.emitter->process));
     const auto partitions = shadows_.with_label(fact.partition);
-    // If several topics have had this name, the offset may belong to an earlier topic.
+    // Check only read_committed consumers. Also skip the check if several topics have had this
+    // name, because the offset may then belong to an earlier topic.
     if (!consumer || !consumer->reads_committed || partitions.size() != 1) return;
     const PartitionShadow& partition = *partitions.front();
     if (partition.leaders.empty()) return;
@@ -171,8 +172,9 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
 
 // --- Truncation.
 
-/// Forgets the transactions whose markers are committed, because compaction may have removed their
-/// records. Such a transaction need not become open again if a truncation removes its marker.
+/// After a compaction, forgets the transactions whose markers are committed. Their records may be
+/// gone, so the broker is not required to reopen such a transaction if a truncation later removes
+/// its marker.
 void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replica_ref) {
     const auto log = logs_.find(replica_ref.key);
     if (log != logs_.end()) forget_committed(log->second, replica_ref);
@@ -184,7 +186,8 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
     const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
-    // A damaged batch may have a wrong producer id, or may hide the batches that follow it.
+    // If the log is damaged, the checker forgets the transactions in it. A damaged batch may have a
+    // wrong producer id, or may hide the batches that follow it.
     const bool is_damaged =
         damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
     std::erase_if(log->second, [&](const InLog& each) {
@@ -195,7 +198,9 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
         each.may_be_gone = each.first < log_start;
         if (each.marker >= end) each.marker = kNoMarker;
         if (each.is_open()) each.is_stable = false;
-        each.last_epoch = kNoEpoch;  // The transaction's last records may be lost.
+        // The epoch of the transaction's last record is now unknown, because the last records may
+        // be lost.
+        each.last_epoch = kNoEpoch;
     }
 }
 

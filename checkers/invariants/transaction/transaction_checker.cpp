@@ -97,8 +97,8 @@ void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& ev
     end = std::max(end, fact.to);
 }
 
-/// Notes that a broker knows a partition of a topic that was created again. A broker leads or
-/// follows a partition only after the partition is in its metadata.
+/// Notes that a broker's metadata contains a partition of a topic that was deleted and created
+/// again. The event proves this if the broker leads or follows the partition.
 void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
                                             const sim::Event& event) {
     const bool leads = fact.reason == HighWatermarkReason::kLeader;
@@ -184,7 +184,8 @@ void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Even
         known.id = fact.transactional_id;
         known.log = topic_.partition_of(known.id);
     }
-    // A broker that is elected again writes in the new epoch before it has reloaded its coordinator
+    // Use the leader epoch of the written record if it is higher than the reported coordinator
+    // epoch. A re-elected broker writes in its new epoch before it has reloaded its coordinator
     // state.
     const std::int32_t epoch =
         last_record_.base <= fact.written_at && fact.written_at < last_record_.end
@@ -213,8 +214,8 @@ void TransactionChecker::on(const TransactionStateChanged& fact, const sim::Even
         const bool is_needed =
             is_origin(steps.front()) && std::ranges::count_if(steps, is_origin) == 1;
         const auto oldest = steps.begin() + (is_needed ? 1 : 0);
-        // Drop the state only if the state after it is committed. Otherwise, the next coordinator
-        // may still continue from the older state.
+        // Drop the old state only if the state that follows it is committed. Until then, the next
+        // coordinator may still continue from the old state.
         if (std::next(oldest)->written_at < committed_end(known.log)) steps.erase(oldest);
     }
     steps.push_back(std::move(now));
@@ -239,7 +240,8 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
                         fmt::format("producer id {} of {}", now.producer_id, owner->second));
     }
     if (known.steps.present.empty()) return;
-    // The coordinator ignores a record that was not committed in time.
+    // Search backwards for the state that this change starts from. It need not be the last state in
+    // the log, because the coordinator ignores a record that was not committed in time.
     const std::string_view former = state_before(from);
     const auto last = std::ranges::find(known.steps.present.rbegin(), known.steps.present.rend(),
                                         former, &Step::state);
@@ -259,8 +261,8 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
         return step.state == former && !is_ignored;
     });
     if (origin != known.steps.present.rend() && now.producer_id == origin->producer_id) {
-        // After a timeout, the producer does not know of the abort, so a higher epoch must fence
-        // the producer (KIP-98).
+        // If the coordinator aborts a transaction after a timeout, it must increase the producer
+        // epoch. The producer does not know of the abort, so it has to be fenced (KIP-98).
         const std::int64_t least = origin->producer_epoch + (now.is_timeout ? 1 : 0);
         if (now.producer_epoch < least) {
             violations_.add(Invariant::kProducerEpochsIncrease, about,
@@ -298,10 +300,10 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
 
 // --- Markers.
 
-/// Checks that the markers match the decision to commit or abort. Normally, the decision must be
-/// committed first. However, a new coordinator may find a decision in the log that it loads. It
-/// then sends the markers without waiting for the high watermark, even if another coordinator has
-/// already replaced it.
+/// Checks that the markers match the decision to commit or abort. Normally, the decision's record
+/// must be committed before the markers are sent. There is an exception if a new coordinator finds
+/// the decision in the log that it loads. That coordinator sends the markers without waiting for
+/// the high watermark, even if it has already been replaced.
 void TransactionChecker::on(const TransactionMarkersSent& fact) {
     const auto found = known_.find(fact.transactional_id);
     if (found == known_.end() || found->second.steps.present.empty()) return;
@@ -349,12 +351,13 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     Marker& marker = markers_[fact.producer_id][label];
     const bool has_marker = marker.event > last_change(fact.producer_id);
     if (has_marker && *written_in_ < marker.leader_epoch) return;
-    // A leader appends a marker for each of the coordinator's attempts, but only one marker has to
-    // be committed.
+    // If the coordinator retries, the leader appends the marker again. Only one of these markers
+    // has to be committed, so keep the offset of the first marker.
     const bool is_repeated = has_marker && *written_in_ == marker.leader_epoch;
     const std::int64_t first = is_repeated ? std::min(marker.at, fact.base) : fact.base;
     marker = {.at = first, .leader_epoch = *written_in_, .event = event.id};
-    // An operator can abort a hanging transaction without a coordinator.
+    // A marker without a coordinator epoch needs no decision by a coordinator. An administrator can
+    // write such a marker to abort a hanging transaction.
     if (fact.coordinator_epoch < 0) return;
     const auto decisions = decisions_.find(fact.producer_id);
     const Decision* other = nullptr;
@@ -428,9 +431,9 @@ std::optional<std::string> TransactionChecker::why_not_open(std::int64_t produce
 bool TransactionChecker::has_own_epoch(std::int64_t producer_id, std::int64_t marker_epoch) const {
     const auto decisions = decisions_.find(producer_id);
     if (decisions == decisions_.end()) return false;
-    // Several decisions can have this producer epoch, because log truncation may have removed the
-    // record of an earlier decision. The checker does not know which decision the marker belongs
-    // to, so all of them must have increased the epoch.
+    // Return true only if every decision with this producer epoch increased the epoch, because the
+    // checker does not know which decision the marker belongs to. There can be several such
+    // decisions if a log truncation removed the record of an earlier decision.
     bool is_raised = false;
     for (const Decision& each : decisions->second) {
         if (each.epoch != marker_epoch) continue;

@@ -19,8 +19,8 @@
 
 namespace assize::checkers {
 
-/// A label for one event in the explanation of a violation. At that event, the coordinator's state
-/// changed so that the partition was no longer part of an open transaction.
+/// The text that a violation report shows next to the event at which the partition stopped being
+/// part of an open transaction, according to the coordinator.
 inline constexpr std::string_view kBatchIsLateFromHere =
     "from here on the leader has to refuse the batch";
 
@@ -107,7 +107,7 @@ public:
 
 private:
     struct Decision {
-        std::int64_t epoch;  // The producer epoch of the markers.
+        std::int64_t epoch;  // The producer epoch that the transaction's markers carry.
         bool commit;
         bool raised_epoch;
         sim::EventId event;
@@ -127,7 +127,8 @@ private:
         std::map<std::pair<sim::ProcessId, std::uint32_t>, sim::EventId> known_since = {};
     };
     struct NewTopic {
-        std::string id = {};  // Empty until the topic is created again.
+        /// The id of the new topic. The string is empty until the topic is created again.
+        std::string id = {};
         std::map<std::string, NewPartition, std::less<>> partitions = {};
     };
 
@@ -158,11 +159,11 @@ private:
     /// kept, because a marker from a replaced leader is truncated later. If the latest leader wrote
     /// the marker several times, `at` is the offset of the first copy.
     std::map<std::int64_t, std::map<std::string, Marker, std::less<>>> markers_;
-    /// The leader epoch of the last control batch that was appended. Empty if a follower appended
-    /// the batch as a copy.
+    /// The leader epoch of the last control batch that was appended, or std::nullopt if that batch
+    /// was appended by a follower.
     std::optional<std::int32_t> written_in_;
-    /// The last batch of records that a coordinator appended. The events about its state changes
-    /// follow immediately.
+    /// The last batch of records that a coordinator appended. The events for the state changes in
+    /// this batch directly follow the event for the append.
     struct {
         std::int64_t base = -1;
         std::int64_t end = -1;

@@ -141,7 +141,8 @@ void ControlChecker::on(const ControlRequestHandled& fact, Broker& broker) {
 
 void ControlChecker::on(const LeaderAndIsrSent& fact) {
     const KafkaZnodes::Partition* partition = znodes_.find(fact.topic, fact.partition);
-    // A replaced controller may still know a topic that its successor has deleted.
+    // Skip the check if a replaced controller sends the state of a topic that its successor has
+    // deleted.
     const bool is_replaced = znodes_.elections().contains(fact.controller_epoch + 1);
     if (is_replaced && (!partition || partition->topic_id != fact.topic_id)) return;
     const auto version = static_cast<std::size_t>(fact.partition_epoch);
@@ -196,8 +197,8 @@ void ControlChecker::add_disagreements(const std::string& name, const Broker& br
             const std::string label = fmt::format("{}-{}", topic_name, index);
             const auto found = broker.partitions.find(label);
             Replica replica = found == broker.partitions.end() ? Replica() : found->second;
-            // If the broker took its role before the partition's first state was written, the role
-            // belongs to an earlier topic with this name.
+            // Ignore a leader or follower role that the broker took before the partition's first
+            // state was written. Such a role belongs to an earlier topic with this name.
             if (replica.role_taken_at < partition.states.front().written_at) replica.leader.reset();
             const bool has_role = broker_lists::contains(partition.replicas, broker.id);
             const bool is_role_wrong = has_role && replica.leader != leader;

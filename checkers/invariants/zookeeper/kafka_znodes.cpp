@@ -267,7 +267,8 @@ void KafkaZnodes::on_config(const Write& write, std::string_view type, const std
         now.emplace(entry.key(), text_of_json(entry.value()));
     }
     const Settings before = std::exchange(configs_[write.change.path], now);
-    // The settings of a deleted topic still apply until its logs are deleted.
+    // Report no change if the znode is deleted, because the settings of a deleted topic still apply
+    // until its logs are deleted.
     if (write.change.kind == ZnodeChange::Kind::kDelete) return;
     const std::string resource = name == "<default>" ? "" : name;
     for (const auto& [key, value] : before) {
@@ -306,7 +307,8 @@ void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::in
                 .written_at = write.transaction.changed_at};
     check_writer(write, fmt::format("{}-{}", topic, index), state);
     if (partition->states.empty()) partition->topic_id = topics_.at(topic).id;
-    // The version decreases only if ZooKeeper has lost committed transactions.
+    // Make the new state's index equal to the znode's version. This drops states only if ZooKeeper
+    // has lost committed transactions, so that the version has decreased.
     partition->states.resize(static_cast<std::size_t>(write.change.version), state);
     partition->states.push_back(std::move(state));
     commit(write, topic, index);
@@ -350,8 +352,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     fact.min_isr = std::min(min_isr_of(topic), static_cast<std::int32_t>(fact.replicas.size()));
     fact.recovering = state.is_recovering;
     const PartitionChanged* before = partitions_.before(fact);
-    // The assignment and the ISR are in different znodes, so a replica may leave the assignment
-    // before it leaves the ISR.
+    // Keep a replica in the replica list for as long as it is in the ISR. The assignment and the
+    // ISR are in different znodes, so a replica may leave the assignment first.
     std::vector<std::int32_t> leaving = fact.removing;
     for (const std::int32_t broker : before ? before->isr : std::vector<std::int32_t>()) {
         if (!contains(fact.isr, broker) || contains(fact.replicas, broker)) continue;
@@ -364,8 +366,8 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     if (fact.leader_elected && std::exchange(partition.is_unclean_election_requested, false)) {
         fact.reason = kElectedByOperator;
     }
-    // If the topic is deleted, report the change as if it had happened at the deletion. Otherwise,
-    // the checkers would attribute the change to a new topic with the same name.
+    // If the topic has been deleted, give the change the event id of the deletion. With a later
+    // event id, the checkers would attribute the change to a new topic with the same name.
     const auto deleted_at = topics_.at(topic).deleted_at;
     being_committed_ = &partition;
     partitions_.commit({.state = fact,

@@ -30,8 +30,8 @@ namespace assize::checkers {
 /// Source: Kafka 3.9, kafka.zk.ZkData.
 class KafkaZnodes {
 public:
-    /// A function that receives each restated event. The restated event has the id of the current
-    /// event, and has no subjects.
+    /// A function that receives the events that this class creates from znode changes. Such an
+    /// event has the id of the event that is being checked, and its list of subjects is empty.
     using Restate = std::function<void(const sim::Event&)>;
     /// Returns true if the event is a kind of controller decision that this class restates.
     static bool is_decision(const sim::Event& event);

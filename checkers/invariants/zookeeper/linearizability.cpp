@@ -68,8 +68,9 @@ void Linearizability::on_committed(const ZkTransaction& transaction) {
     for (const ZnodeChange& change : transaction.changes) {
         tree_.apply(change, fact.zxid);
         if (change.kind == ZnodeChange::Kind::kDelete) {
-            // If a znode is created and deleted again while a client is disconnected, the client
-            // gets no watch event.
+            // Cancel the expected notification about the creation of this znode. If a znode is
+            // created and deleted again while a client is disconnected, the client gets no watch
+            // event.
             for (auto& [id, each] : sessions_) {
                 const auto due = each.due.find({change.path, Watched::kData});
                 if (due != each.due.end() && !tree_.at(change.path, due->second - 1).exists)
@@ -149,7 +150,8 @@ void Linearizability::on_event(const Events& event) {
 
 void Linearizability::on(const ZnodeWriteAnswered& fact, Session& session) {
     const auto found = session.writes.find(fact.xid);
-    // If no response arrived, the write may still take effect.
+    // If the request failed without a response from a server, keep the write pending, because it
+    // may still take effect.
     if (found == session.writes.end() || (fact.zxid == 0 && fact.error != "OK")) return;
     const Write write = std::move(session.writes.extract(found).mapped());
     if (write.zxid == 0 && std::ranges::count(kErrorsOfRequests, fact.error) > 0) return;

@@ -19,7 +19,8 @@ namespace assize::checkers {
 struct ZkTransaction {
     const model::ZkTransactionApplied& fact;
     std::vector<ZnodeChange> changes;
-    /// Set if the transaction ends its session. True if the session expired.
+    /// True if the transaction ends its session because the session expired, and false if it ends
+    /// the session for another reason. All other transactions have std::nullopt.
     std::optional<bool> has_expired;
     sim::EventId changed_at;  // The first event of the transaction.
 };
@@ -45,7 +46,7 @@ private:
     struct Write {
         std::vector<model::ZnodeWriteSent> operations = {};
         sim::EventId sent_at{0};
-        std::int64_t zxid = 0;  // 0 until the write is applied.
+        std::int64_t zxid = 0;  // The zxid of the write, or 0 until the write is applied.
         ZnodeTree::Outcome outcome = {};
     };
     enum class Watched : bool { kData, kChildren };

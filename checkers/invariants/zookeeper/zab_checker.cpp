@@ -100,8 +100,8 @@ void ZabChecker::on(const ZabEpochStored& fact, Server& server) {
                             server.current_epoch),
                 fmt::format("{} and {}", fact.accepted_epoch, fact.current_epoch));
     }
-    // A server with a later currentEpoch wins elections, so the server must have synced that
-    // epoch's history.
+    // A server must sync an epoch's transactions before it stores that epoch as its currentEpoch,
+    // because a later currentEpoch wins elections.
     if (fact.current_epoch > server.current_epoch) {
         check_durable(fact.server, server.last, "stores currentEpoch");
     }
@@ -237,7 +237,8 @@ void ZabChecker::establish(const ZabCommitted& fact) {
                             fact.epoch),
                 "it is established in that epoch", {same->second.established_at});
     }
-    // If acknowledgements arrive late, a leader may be established after its successor.
+    // If acknowledgements arrive late, a leader may be established after its successor. Such a
+    // leader is not required to have all committed transactions.
     const auto later = epochs_.upper_bound(fact.epoch);
     const bool is_replaced = !metadata_lost_ && later != epochs_.end() &&
                              servers_[fact.server].accepted_at < later->second.established_at;
@@ -260,7 +261,8 @@ void ZabChecker::on(const ZabCommitted& fact, Server& server) {
     const auto has_it = [&](const auto& each) {
         const Server& other = each.second;
         if (&other == &server) return server.durable >= fact.zxid;
-        // A follower may have moved to a later leader while its acknowledgement was in flight.
+        // A follower that has acknowledged a later epoch counts too. It may have moved to the later
+        // leader while its acknowledgement to this leader was in flight.
         return other.acknowledged_epoch > fact.epoch ||
                (other.acknowledged_epoch == fact.epoch && other.acknowledged >= fact.zxid);
     };

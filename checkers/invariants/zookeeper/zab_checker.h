@@ -34,8 +34,7 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the number of leaders that were missing committed transactions when they were
-    /// established.
+    /// Returns the number of leaders that were missing committed transactions when they took over.
     std::int32_t setbacks() const { return setbacks_; }
     /// Returns the zxid from which ZooKeeper continued after the latest setback. A setback is the
     /// establishment of a leader that is missing committed transactions.
@@ -92,8 +91,8 @@ private:
     void check_kept(std::int32_t id, std::int64_t zxid);
     /// Returns true if a history contains a transaction.
     bool includes(std::int64_t history, std::int64_t zxid) const;
-    /// Checks whether a forgetful server explains what the leader did. If so, records the loss of
-    /// metadata and returns true.
+    /// Returns true if a server has lost synced data, which excuses a violation by `leader`. In
+    /// that case, also records that committed metadata was lost.
     bool follows_from_lost_data(std::int32_t leader);
     void violate(Invariant invariant, std::int32_t id, std::string expected, std::string observed,
                  std::vector<sim::EventId> witnesses = {});

@@ -6,7 +6,8 @@ namespace assize::checkers {
 
 namespace {
 
-/// Integers with this magnitude or more are stored as strings.
+/// A message's value is stored as a string if it is an integer of this magnitude or more, because
+/// Message::code has no room for it.
 constexpr std::int64_t kPlainInteger = std::int64_t{1} << 62;
 
 // Returns the elements of an array that belong to an operation. These elements end where the

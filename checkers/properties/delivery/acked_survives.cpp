@@ -93,7 +93,7 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
         const auto* append = of_partition.append_of(
             model::Offset(offset),
             is_told ? std::optional(model::BrokerId(told.broker)) : std::nullopt);
-        // The topic was deleted before the producer got the response.
+        // Skip a record whose topic was deleted before the producer got the response.
         if (!append && of_partition.was_deleted) continue;
         const state::SendRef ref{sender, first.number + i};
         const bool has_entry = ref.known() && ref.number < sends.of(sender).size();
@@ -282,7 +282,8 @@ Findings AckedSurvives::finish(const RunState& run) {
                        "each acknowledged record is found, lost, deleted or unchecked");
         return tally;
     });
-    // A record that no replica has is lost, even if its partition cannot be read.
+    // For partitions that the final read could not check, examine the brokers' logs instead. A
+    // record that no replica has is lost.
     if (found.unknown > 0) {
         for (Violation& each : so_far(run).violations) {
             const std::string& name = each.scope.partition;
@@ -337,8 +338,9 @@ Findings AckedSurvives::so_far(const RunState& run) const {
     for (const MissingBatch& each : find_missing_batches(run)) {
         Scope scope = scope_of(ledger_, each.first, each.location);
         const sim::EventId removed = removal_of(ledger_, each.location);
-        // In a compacted log, a later record with the same key may still replace the missing
-        // record. This is known only at the end of the run.
+        // Report a possible loss instead of a violation if a replica can still restore the batch,
+        // or if the log is compacted. In a compacted log, a later record with the same key may
+        // still replace the missing record.
         const bool is_doubt = each.kept_by || run.may_compact(scope.partition);
         lost += is_doubt ? 0 : each.records;
         (is_doubt ? findings.doubts : findings.violations)
@@ -409,8 +411,8 @@ void AckedSurvives::explain(const MissingBatch& missing, const RunState& run,
     }
     while (low + 1 < acked_.size() && acked_[low].ref != missing.first) ++low;
     const Acked acked = acked_[low];
-    // explain() needs a final read, but that read has not happened yet. We pass a placeholder.
-    // Afterwards, we remove the placeholder from the list of events (the witness).
+    // explain() needs a final read, but that read has not happened yet. We pass a placeholder, and
+    // then remove its entry from the events that the report shows (`witness`).
     const FinalRead to_come{0, 0, sim::EventId(run.last_event().value() + 1), ""};
     explain(Lost{acked, &to_come, std::nullopt}, run, verdict);
     verdict.witness.pop_back();

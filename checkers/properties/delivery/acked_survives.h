@@ -87,7 +87,8 @@ private:
         std::map<sim::ProcessId, Answer> answers = {};
         state::OffsetMap<Read> read = {};
         std::optional<FinalRead> final_read = {};
-        /// True if the topic was deleted. A later lookup of the partition's name finds a new entry.
+        /// True if the topic was deleted. If the partition's name is used again, it gets a new
+        /// entry in `partitions_`.
         bool is_deleted = false;
 
         // The following fields are set after the run.
@@ -100,7 +101,8 @@ private:
     struct Lost {
         Acked acked;
         const FinalRead* read;
-        std::optional<Value> instead;  // The value that the reader found at this offset instead.
+        /// The value that the final read found at the lost record's offset, if any.
+        std::optional<Value> instead;
         /// The election that lost the record. Set only if `read` is null.
         sim::EventId election = state::kNoEvent;
     };

@@ -95,8 +95,9 @@ private:
         const std::uint32_t partition = ledger_.sends().at(send).partition;
         const ReadSpan* last =
             partition == kNoNumber ? nullptr : ledger_.record_index().final_read(partition);
-        // One copy of the record was deleted, but a retry may have written a second copy that
-        // survives. We can check that second copy only if there was a final read.
+        // Count the record as deleted if one of its copies was deleted. However, a retry may have
+        // written a second copy that survives. If there was no final read to check that copy,
+        // continue below.
         if (deleted && (last || !survives)) {
             found_.deleted += 1;
             return;
@@ -239,8 +240,8 @@ private:
         });
     }
 
-    /// Returns true if a leader had deleted the record before `event`, even if the current leader
-    /// still has the record.
+    /// Returns true if any leader had deleted the record before `event`. It does not matter whether
+    /// the current leader still has the record.
     bool was_deleted_before(sim::EventId event, std::uint32_t partition,
                             std::int64_t offset) const {
         const state::Logs::Deletion* deletion = ledger_.logs().at(partition).deletion_of(offset);

@@ -89,7 +89,8 @@ private:
     }
 
     const Ledger& ledger_;
-    /// The sends that were delivered at several offsets, but exist at one offset at most.
+    /// The sends that consumers received at several offsets, although the log keeps at most one
+    /// copy of each. The search checks whether a single consumer received two of the copies.
     std::set<SendRef> suspects_;
     std::vector<Duplicate> found_;
 };

@@ -12,11 +12,13 @@ struct Duplicate {
     state::SendRef send;
     state::RecordLocation one;
     state::RecordLocation other;
-    /// The period of reading in which one reader received the record twice. The reader may have
-    /// received the same offset twice. Or it received two copies, and one copy was later truncated.
+    /// If one consumer received the record twice, the period of reading in which that happened. The
+    /// consumer either received the same offset twice, or received two copies of which one was
+    /// later truncated.
     const state::ReadSpan* read_span = nullptr;
     sim::EventId again = state::kNoEvent;
-    bool is_first = true;  // False for the third and later copies of a send.
+    /// True for the first duplicate of a send, which is the send's second copy.
+    bool is_first = true;
 };
 
 /// Returns one Duplicate for each copy of a send after the first copy.

@@ -100,7 +100,8 @@ private:
 
     const RunState& run_;
     const state::Logs& logs_;
-    /// Maps a sent batch and its offset to the index in `found_`, if the batch was added there.
+    /// The batches that the search has seen, keyed by sent batch and base offset. The value is the
+    /// batch's index in `found_`, or std::nullopt if the batch is not in `found_`.
     std::map<std::pair<std::uint32_t, std::int64_t>, std::optional<std::size_t>> met_;
     std::vector<MissingBatch> found_;
 };
@@ -117,9 +118,9 @@ bool may_survive_unread(state::SendRef send, const RunState& run) {
         const state::ReadSpan* read = ledger.record_index().final_read(location.partition);
         if (read && location.offset < read->final_end) return false;
         if (!ledger.sees_nodes()) {
-            // A record with acks=all was below the high watermark when it was acknowledged, so the
-            // final read should have returned it. Only records with other acks can be hidden by a
-            // small ISR.
+            // An ISR below min.insync.replicas holds back the high watermark, which can hide a
+            // record with acks=0 or acks=1 from the final read. A record with acks=all cannot be
+            // hidden, because it was below the high watermark when it was acknowledged.
             const auto* state = run.losses().in_force(ledger.partition_name(location.partition));
             return ledger.sends().at(send).acks >= 0 && state &&
                    std::ssize(state->isr) < state->min_isr;

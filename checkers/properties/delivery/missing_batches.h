@@ -31,8 +31,11 @@ std::vector<MissingBatch> find_missing_batches(const RunState& run);
 
 /// Returns true if a record may still exist although the final read did not return it. The final
 /// read must have ended before the record's offset, and the leader or an electable replica must
-/// have the record. If the run has no events from the nodes, we do not know what the replicas have.
-/// We then assume that the record exists if a small ISR keeps the high watermark below the record.
+/// have the record.
+///
+/// If the run has no events from the nodes, we do not know what the replicas have. We then assume
+/// that the record exists if it was not sent with acks=all and the ISR is below
+/// min.insync.replicas.
 bool may_survive_unread(state::SendRef send, const RunState& run);
 
 }  // namespace assize::checkers

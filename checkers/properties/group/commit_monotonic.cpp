@@ -121,7 +121,8 @@ bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const Commi
     for (const ReadSpan& read_span : ledger.read_spans().all()) {
         const bool is_own =
             read_span.reader == request.reader && read_span.incarnation == request.incarnation;
-        // A consumer keeps its position and its commits if the topic is created again.
+        // Compare partitions by name, because a consumer keeps its position and its commits if the
+        // topic is deleted and created again.
         if (!is_own || ledger.partition_name(read_span.partition) != name) continue;
         for (const ReadSpan::Turn& turn : read_span.turns) {
             if (turn.event >= request.began) break;

@@ -14,14 +14,13 @@ struct Regress {
     std::uint32_t partition;
     const state::CommittedOffset* before;
     const state::CommittedOffset* after;
-    /// The request that committed `after`, or null if the request is unknown.
+    /// The request that committed the lower offset (`after`), or null if the request is unknown.
     const state::CommitRequest* request;
 };
-/// Checks whether `request` commits a lower offset because the consumer's position had moved back.
-/// A seek, a reset or a truncation can cause such a move. `higher` is the earlier commit of a
-/// higher offset, or null if that commit is unknown. If the same consumer sent both commits, the
-/// order must be: read the records for `higher`, move back, send `request`. Returns true if a move
-/// explains `request`.
+/// Returns true if `request` commits a lower offset because the consumer's position had moved back,
+/// through a seek, a reset or a truncation. `higher` is the earlier commit of a higher offset, or
+/// null if that commit is unknown. If the same consumer sent both commits, it must have read the
+/// records for `higher` before it moved back, and must have sent `request` after the move.
 bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* higher,
                   const state::CommitRequest& request, std::uint32_t partition);
 /// Returns the decreases of committed offsets that are not explained by a change of the consumer's

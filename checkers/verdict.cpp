@@ -53,9 +53,9 @@ std::vector<Objection> objections_to(const Verdict& verdict) {
     for (const ImpactTotal& each : verdict.run_impact.impacts) {
         if (!verdict.is_strict || each.impact > Impact::kStuck) continue;
         const PropertyVerdict* property = verdict.find(each.property);
-        // An impact is accepted if the user allowed its caveat with --allow. A caveat also counts
-        // as allowed if the scenario expects it, but in that case the impact still fails a strict
-        // run.
+        // An impact does not fail the run if the user allowed its known cause (caveat) with
+        // --allow. If the scenario expects the caveat, `choice` is also kAllowed, but the impact
+        // still fails a strict run.
         if (property && property->choice == CaveatChoice::kAllowed &&
             !std::ranges::count(verdict.expectations, property->caveat->id, &Expectation::caveat))
             continue;
@@ -170,10 +170,10 @@ private:
         return Lead{.kind = Lead::Kind::kUndecided};
     }
 
-    /// Replaces `lead` with its cause if `lead` is only a symptom. A consumer can be stuck for a
-    /// known reason, or its requests can be rejected. This usually has one of two symptoms. The
-    /// consumer's group repeats records (which Kafka allows), or a guarantee about delivery is
-    /// undecided.
+    /// If `lead`, the result to show first, is only a symptom, returns its cause instead. The cause
+    /// is a consumer that is stuck for a known reason or whose requests are rejected. The usual
+    /// symptoms are that the consumer's group repeats records (which Kafka allows), or that a
+    /// guarantee about delivery is undecided.
     Lead cause_of(const Lead& lead) const {
         const PropertyVerdict* symptom = lead.property;
         if (!symptom || symptom->caveat) return lead;
@@ -241,7 +241,8 @@ void mark_incomplete(Verdict& verdict) {
     std::erase_if(verdict.expectations, [&](const Expectation& each) {
         return !each.met && !is_violated(each.property);
     });
-    // A client or node does not count as stuck if it had no time to recover.
+    // The run was stopped early, so a client or node may have had no time to recover. It counts as
+    // stuck only if the corresponding guarantee is violated.
     std::erase_if(verdict.run_impact.impacts, [&](const ImpactTotal& each) {
         return each.impact == Impact::kStuck && !is_violated(each.property);
     });

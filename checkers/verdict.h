@@ -32,7 +32,7 @@ ENUM_NAMES(Status);
 enum class Promise : bool { kNone, kPromised };
 
 /// One event in a witness, which is a short list of events that show how a violation happened.
-/// `role` describes the meaning of the event, for example "the promise" or "drops x=41".
+/// `role` is a label that says why the event matters, for example "another leader".
 struct WitnessStep {
     sim::EventId event;
     std::string role;
@@ -56,21 +56,26 @@ struct PropertyVerdict {
     std::string reason;  // A sentence that explains why Kafka does or does not give the guarantee.
     Status status = Status::kVacuous;
 
-    // If the guarantee is violated or undecided, these fields describe the first case to the user.
-    std::string summary = {};   // "record p1/41 of orders-0 was acknowledged and then lost"
-    std::string expected = {};  // "orders-0@41 = p1/41, readable from 2192.880 ms on"
-    std::string observed = {};  // "reader-1 read orders-0 up to 57: nothing at 41"
+    // If the guarantee is violated or undecided, the next fields describe the first violation or
+    // possible violation (the first "case") to the user.
+    /// What went wrong, such as "record p1/41 of orders-0 was acknowledged and then lost".
+    std::string summary = {};
+    /// What should have happened, such as "orders-0@41 = p1/41, readable from 2192.880 ms on".
+    std::string expected = {};
+    /// What happened instead, such as "reader-1 read orders-0 up to 57: nothing at 41".
+    std::string observed = {};
     /// At most seven events that show how the case happened, in chronological order.
     std::vector<WitnessStep> witness = {};
-    /// The subjects, such as ranges of records, by which to filter a timeline.
+    /// What the violation is about, such as ranges of records. Used to select the events of a
+    /// timeline.
     std::vector<SubjectRange> subjects = {};
     std::int64_t cases = 0;  // The total number of cases.
 
     /// Counts that show how much the run exercised the guarantee, by name. For example,
     /// "acknowledged": 412 and "lost": 2.
     std::map<std::string, std::int64_t> exposure = {};
-    /// The group.id of the group or pipeline that the first case is about. Empty if the case is not
-    /// about a group or pipeline. This field is not written to files.
+    /// The group.id of the group or pipeline that the first violation or possible violation is
+    /// about, or "" if no group is involved. This field is not written to files.
     std::string group = {};
 
     /// The known cause of the first case, or null if the cause is unknown. If this field is set,
@@ -83,8 +88,8 @@ struct PropertyVerdict {
     /// "consumer-behind of orders-0".
     std::vector<std::string> anomalies = {};
 
-    /// Returns true if the run has a violation. This includes a violation that counts as undecided
-    /// because of its cause (see CaveatInfo::is_open()).
+    /// Returns true if the run has a violation of this guarantee. This includes a violation that is
+    /// reported as undecided because of its known cause (see CaveatInfo::is_open()).
     bool has_violation() const { return status == Status::kViolated || caveat; }
 };
 
@@ -174,14 +179,15 @@ struct ErrorSummary {
     std::int64_t undecided = 0;
 };
 
-/// A result that a scenario expects for a guarantee or a caveat. A promised guarantee that has no
-/// expectation must hold.
+/// A result that a scenario expects for a guarantee or for a known cause of violations (a caveat).
+/// If Kafka gives a guarantee and the scenario has no expectation about it, the guarantee must
+/// hold.
 struct Expectation {
     std::string property;
     Status expected = Status::kHeld;
     bool met = false;
-    /// The id of a caveat, or empty. If the id is set, the caveat must be the cause of some
-    /// violation. The caveat is then allowed, and `property` is empty.
+    /// The id of a known cause (caveat) that must explain some violation of the run, or "". If the
+    /// id is set, violations with this cause are allowed, and `property` is "".
     std::string caveat = {};
 };
 
@@ -200,10 +206,11 @@ struct Verdict {
     RunImpact run_impact = {};
     /// Advice on how to prevent the impacts of the run, starting with the worst impact.
     std::vector<Advice> advice = {};
-    /// True if a known cause (caveat) occurred whose effects are not limited to one part of the
-    /// cluster. That cause may explain any later violation.
+    /// True if a known cause of violations (a caveat) occurred that can affect the whole cluster.
+    /// Such a cause may explain any later violation.
     bool has_unscoped_caveat = false;
-    std::vector<DeliverySummary> deliveries = {};  // The deliveries of a real application.
+    /// What happened to the records that a real (not simulated) application had to deliver.
+    std::vector<DeliverySummary> deliveries = {};
     std::vector<MissingCheck> missing_checks = {};
     /// Set only for a session with real clients.
     std::optional<ClientsSummary> clients = std::nullopt;
@@ -214,7 +221,8 @@ struct Verdict {
     /// Other reasons why the run is undecided, which concern no particular guarantee. An example is
     /// "fault 1 (crash) never fired".
     std::vector<std::string> unknowns = {};
-    /// True with --strict. An impact then fails the run even if no guarantee is violated.
+    /// True if --strict was given. Harm to clients, such as repeated records, then fails the run
+    /// even if no guarantee is violated.
     bool is_strict = false;
 
     /// Returns true if the guarantee has the expected status, or if its caveat is allowed.
@@ -290,7 +298,7 @@ struct Lead {
         kOverLimit,      // A limit of the scenario is exceeded.
         kRecords,        // Records were lost, torn, skipped, repeated, wrong or reordered.
         kUndecided,      // The run does not show whether a promised guarantee held.
-        kImpact,         // The run had another impact: something is stuck, rejected or unstable.
+        kImpact,         // Something is stuck, rejected or unstable.
         kExpected,       // A guarantee is violated as expected, and no record was affected.
         kNothing,        // All guarantees held, and no client was affected.
     };

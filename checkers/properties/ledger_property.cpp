@@ -76,9 +76,9 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
     if (location.written == state::kNoNumber) return state::kNoEvent;
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
     const state::Logs::Partition& log = ledger.logs().at(location.partition);
-    // Finds the election of a leader that did not have the record. An election before the record
-    // was committed may not be final, because a later leader can bring the record back. We
-    // therefore prefer the first such election after the commit.
+    // Find the election of a leader that did not have the record. Prefer the first such election
+    // after the record was committed. An earlier election may not have lost the record permanently,
+    // because a later leader can bring the record back.
     sim::EventId elected = state::kNoEvent;
     for (const Leadership& each : log.leaderships()) {
         if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
@@ -86,8 +86,8 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
         elected = each.event;
         if (elected > batch.committed) break;
     }
-    // The old leader may write the batch after the election, if it does not yet know that it has
-    // been replaced. In that case, we return the write.
+    // The old leader may append the batch after the election, if it does not yet know that it has
+    // been replaced. In that case, we return the event of the append instead of the election.
     if (elected != state::kNoEvent) return std::max(elected, batch.written);
     const auto* deletion = log.deletion_of(location.offset);
     return deletion && batch.survives ? deletion->event : state::kNoEvent;

@@ -109,15 +109,16 @@ bool saw_records(const state::Ledger& ledger);
 bool reads_committed(const RunState& run, const state::Ledger& ledger,
                      const state::ReadSpan& read_span);
 
-/// Returns the scope of a transaction. Returns an empty scope if `transaction` is kNoNumber.
+/// Returns the Scope (the affected part of the run) for a violation that involves a transaction. If
+/// `transaction` is kNoNumber, no field of the result is set.
 Scope scope_of_transaction(const state::Ledger& ledger, std::uint32_t transaction);
 /// Returns the event after which the outcome of a transaction cannot change. We look for the next
 /// committed transaction with the same transactional id, and return the end of that later
 /// transaction. Its markers also close any earlier records that are still open. If there is no such
 /// transaction, returns the last event of the run.
 sim::EventId settled_by(std::uint32_t transaction, const RunState& run);
-/// Returns the scope of a record, which consists of its location, its producer and its transaction.
-/// `send` may be unknown.
+/// Returns the Scope (the affected part of the run) for a violation that involves a record. The
+/// result names the record's location, producer and transaction. `send` may be an unknown SendRef.
 Scope scope_of(const state::Ledger& ledger, state::SendRef send,
                const state::RecordLocation& location);
 /// Returns the name of the producer of a send, or an empty string if the send is unknown.

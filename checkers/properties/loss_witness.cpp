@@ -93,7 +93,8 @@ std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const RunS
     const auto& elections = of_partition.elections;
     auto next =
         std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Election::event);
-    // A leader can still send responses after it has been replaced.
+    // A leader can still acknowledge records after it has been replaced. If that happened, use the
+    // election before the acknowledgement instead of the election after it.
     const bool was_replaced = next != elections.begin() && lost.acked_by >= 0 &&
                               std::prev(next)->leader.value() != lost.acked_by;
     if (was_replaced) --next;
@@ -136,8 +137,8 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
     }
     steps.push_back({lost.acked_at, std::string(kThePromise)});
     if (lost.append) {
-        // Finds the event at which the leader that wrote the record stopped, before the next
-        // election.
+        // If the leader that wrote the record died before the next election, add its death as a
+        // step.
         const std::string leader = run.setup().node_name(lost.append->broker.value());
         const auto& deaths = run.processes().find(leader).deaths;
         const auto next =

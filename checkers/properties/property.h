@@ -27,8 +27,8 @@ struct Findings {
     std::vector<Violation> violations = {};
     /// Possible violations that the run can neither prove nor rule out.
     std::vector<Violation> doubts = {};
-    /// Selects what to report if there is both a doubt about a promised guarantee and a violation
-    /// that Kafka allows. If true, the doubt is reported.
+    /// If true, the report prefers a possible violation (see `doubts`) of a guarantee that Kafka
+    /// gives to a proven violation that Kafka allows.
     bool reports_doubts_first = false;
     /// The component that the run would need in order to test the guarantee, such as "an
     /// authorizer". Empty if no component is missing.
@@ -39,9 +39,9 @@ struct Findings {
 
     static constexpr std::int64_t kKept = 1000;
 
-    /// Calls search(sink), adds the violations that the search finds, and returns the result of the
-    /// search. To save memory, only the first kKept violations are stored. for_each_violation()
-    /// repeats the search to find the remaining violations.
+    /// Calls `search` with a ViolationSink, adds the violations that the sink receives, and returns
+    /// the value that `search` returns. To save memory, only the first kKept violations are stored.
+    /// for_each_violation() calls `search` again to get the other violations.
     /// Requires: The search must find the same violations each time. Everything that the search
     /// refers to must outlive this object.
     template <class Search>

@@ -32,8 +32,9 @@ std::string lack_in_words(std::string clause, const RunConfig& setup) {
     return fmt::format("{}missing {}", clause.substr(0, isr), fmt::join(missing, " and "));
 }
 
-/// Summarizes HealingEnded::lacks, which lists brokers first and partitions last. The summary
-/// contains the first clause, the last clause, and the number of other clauses.
+/// Shortens the list of what has not recovered (HealingEnded::lacks). The list names brokers first
+/// and partitions last. The result contains the first item, the last item, and the number of other
+/// items.
 std::string lacks_in_words(const std::string& lacks, const RunConfig& setup) {
     if (lacks.empty()) return "the cluster is not healthy";
     std::vector<std::size_t> starts{0};
@@ -82,8 +83,8 @@ void RunState::on_event(const Events& event) {
                               config->value.value_or("").find("compact") != std::string::npos;
         if (compacts) compacted_topics_.emplace(topic);
         if (config->key.ends_with("delete.retention.ms") && config->value) {
-            // We cap the value at the default, because longer times do not matter here and could
-            // overflow.
+            // Limit the value to one day, which is Kafka's default. Longer times do not matter to
+            // the checkers and could overflow.
             const std::int64_t ms = std::min(std::atoll(config->value->c_str()), 86'400'000LL);
             delete_retentions_.emplace(topic, sim::Duration::milliseconds(ms));
         }

@@ -102,8 +102,8 @@ public:
     /// Returns true if a majority of the voters is running.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;
-    /// Returns true if the event happened after the final check started. The final check may miss
-    /// the effects of such an event. Only stuck pipelines are still writing at that time.
+    /// Returns true if the event happened after the final check started, so the check may miss its
+    /// effects. By that time, all clients except stuck pipelines have stopped writing.
     bool is_too_late_to_check(sim::EventId event) const {
         return healing_.final_check_began && event > *healing_.final_check_began;
     }
@@ -118,8 +118,9 @@ public:
     /// Returns the offset below which the records of a partition were legitimately deleted, either
     /// by retention or by DeleteRecords. Returns 0 if there was no such deletion.
     std::int64_t deleted_below(std::string_view partition) const;
-    /// Returns the deletion that removed a record, or null if the record was not deleted. A
-    /// legitimate deletion is preferred to a deletion that happened too early.
+    /// Returns the deletion that removed a record, or null if the record was not deleted. If both a
+    /// legitimate deletion and a premature deletion cover the offset, returns the legitimate
+    /// deletion.
     const Deletion* deletion_of(std::string_view partition, std::int64_t offset) const;
 
 private:

@@ -70,8 +70,8 @@ private:
     std::vector<Count> counts_ = counts_of_brokers();
 };
 
-/// Records the subjects (for example, the partitions) of each event at which the white box detected
-/// a violation.
+/// For each event at which an invariant was violated, stores what the event was about (its
+/// subjects), for example a partition.
 class ViolationSubjects {
 public:
     /// Requires: The arguments must outlive this object. `box` must receive each event before this
@@ -86,7 +86,8 @@ public:
 private:
     const sim::Trace& trace_;
     const WhiteBox& box_;
-    std::size_t known_ = 0;  // The number of violations in `box_` that have already been handled.
+    /// The number of invariant violations in `box_` that this object has already handled.
+    std::size_t known_ = 0;
     std::map<sim::EventId, std::vector<SubjectRange>> subjects_;
 };
 

@@ -40,13 +40,14 @@ public:
     /// Returns "ok", "fail (NOT_ENOUGH_REPLICAS)", "info (...)" or "not ended".
     std::string outcome(state::SendRef send) const;
 
-    // --- These functions add steps to the witness and subjects to the timeline.
+    // --- These functions add events to the explanation of a violation (the witness). The about()
+    // functions select the records that the timeline shows.
 
     void step(sim::EventId event, std::string role);
     /// Adds the call to send().
     void invoked(state::SendRef send);
-    /// first_sent() adds the first request that contained the record. retried() adds the first
-    /// failure of that request.
+    /// first_sent() adds the first request that contained the record. retried() adds the event at
+    /// which the producer first decided to send the record again.
     void first_sent(state::SendRef send);
     void retried(state::SendRef send);
     /// Adds the result that the producer returned.

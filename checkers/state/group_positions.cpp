@@ -50,8 +50,8 @@ void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<S
         // A turn is a change of the consumer's position. Skip this turn if the next turn came
         // before any record was delivered.
         if (!is_last && turns[i + 1].index == turns[i].index) continue;
-        // If a consumer seeks just before it loses the partition, the seek does not show the
-        // position of the group.
+        // Ignore a seek if the consumer loses the partition before it receives another record. Such
+        // a seek says nothing about the position of the group.
         const bool is_unused = is_last && i > 0 && read_span.over != kNoEvent &&
                                turns[i].index == read_span.deliveries.size() &&
                                turns[i].reason == model::PositionReason::kSeek;

@@ -11,12 +11,12 @@
 
 namespace assize::checkers {
 
-/// A period in which a consumer read consecutive records without a jump in its position. A stretch
-/// is part of a read span, which covers one assignment of a partition to the consumer.
+/// A period in which a consumer read consecutive records without a jump in its position. One
+/// assignment of a partition to the consumer (a ReadSpan) can contain several such periods.
 struct Stretch {
     const state::ReadSpan* read_span;
     std::uint32_t read_span_index;  // An index into GroupPartition::read_spans.
-    /// The change of position that started this stretch. Null if it is unknown.
+    /// The change of the consumer's position that started this period, or null if it is unknown.
     const state::ReadSpan::Turn* turn = nullptr;
     /// True if the consumer first tried another starting position, which was out of range.
     bool replaces_turn = false;
@@ -47,16 +47,16 @@ struct GroupPartition {
     std::vector<std::vector<std::uint32_t>> stretches_of = {};
     /// For each read span, the records that the application processed, in chronological order.
     std::vector<const state::PackedVector<state::Processing>*> processed = {};
-    /// For each read span, the inputs that a pipeline processed. For a pipeline, `processed` points
-    /// to these vectors.
+    /// For each ReadSpan, the input records that a pipeline processed. If the group belongs to a
+    /// pipeline, the pointers in `processed` point to the elements of `inputs`.
     std::vector<state::PackedVector<state::Processing>> inputs = {};
     /// The offsets of a pipeline's inputs whose output is in a transaction that has no marker yet.
     std::set<std::int64_t> undecided = {};
     /// True if the group's consumers do not receive the records of aborted transactions.
     bool reads_committed = false;
-    /// Set if the group started to read late. This means that the group had no position in its
-    /// first generation, and got one later through auto.offset.reset=latest. The value is the event
-    /// from which the group should have been reading the partition.
+    /// Set if the group started to read this partition late: it had no position in its first
+    /// generation, and got one later through auto.offset.reset=latest. The value is the event at
+    /// which the group should have started to read the partition.
     std::optional<sim::EventId> due_since = std::nullopt;
 
     /// Returns the latest stretch of a read span that contains `offset` and started before the

@@ -71,8 +71,9 @@ std::int64_t Ledger::log_start_seen(std::uint32_t partition) const {
     for (const ReadSpan& read_span : read_spans_.all()) {
         if (read_span.partition != partition) continue;
         start = std::max(start, read_span.final_from);
-        // Retention continues during and after the final read, so any reset to the earliest offset
-        // may show a higher log start offset.
+        // A consumer that resets its position to the earliest offset also reveals the log start
+        // offset. That offset can be higher, because retention continues during and after the final
+        // read.
         if (!resets_to_earliest_(read_spans_.reader_name(read_span.reader))) continue;
         for (const ReadSpan::Turn& turn : read_span.turns) {
             if (turn.reason == model::PositionReason::kReset)

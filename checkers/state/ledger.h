@@ -71,19 +71,19 @@ public:
     Ledger(const Ledger&) = delete;
     Ledger& operator=(const Ledger&) = delete;
 
-    /// A function that returns true if a partition, such as "orders-0", may be compacted. If no
-    /// rule is set, the ledger assumes that no partition is compacted.
+    /// A callback that returns true if a partition, such as "orders-0", may be compacted. If the
+    /// callback is not set, we assume that no partition is compacted.
     using CompactionRule = std::function<bool(std::string_view partition)>;
     void set_compaction_rule(CompactionRule rule) { may_compact_ = std::move(rule); }
 
-    /// A function that returns true if delete.retention.ms has passed for a tombstone that was sent
-    /// to `partition` at the time `sent`. If no rule is set, tombstones never expire.
+    /// A callback that returns true if delete.retention.ms has passed for a tombstone that was sent
+    /// to `partition` at the time `sent`. If the callback is not set, tombstones never expire.
     using TombstoneRule = std::function<bool(std::string_view partition, sim::Instant sent)>;
     void set_tombstone_rule(TombstoneRule rule) { has_expired_ = std::move(rule); }
 
-    /// decide_from_clients() makes the ledger rely on the clients' events, for a run without events
-    /// from brokers (see RunConfig::sees_nodes). The rule must return true for a reader with
-    /// auto.offset.reset=earliest.
+    /// Call decide_from_clients() if the run has no events from brokers (see
+    /// RunConfig::sees_nodes). This object then relies on the clients' events. The callback must
+    /// return true if the given reader has auto.offset.reset=earliest.
     using EarliestRule = std::function<bool(std::string_view reader)>;
     void decide_from_clients(EarliestRule rule) { resets_to_earliest_ = std::move(rule); }
     bool sees_nodes() const { return !resets_to_earliest_; }
@@ -91,12 +91,14 @@ public:
     /// Requires: sees_nodes() must be false.
     std::int64_t log_start_seen(std::uint32_t partition) const;
 
-    /// Calls Commits::set_epoch_lookup().
+    /// Sets the callback that finds the leader epoch of a record in __consumer_offsets. See
+    /// Commits::set_epoch_lookup().
     void set_epoch_lookup(Commits::EpochLookup lookup) {
         commits_.set_epoch_lookup(std::move(lookup));
     }
 
-    /// The ledger must receive the events of the run from the start.
+    /// Requires: This function must be called from the start of the run, so that no event is
+    /// missed.
     void on_event(const Events& event);
     static bool takes_run(const sim::Event& run) { return is_run_of_sends(run); }
 

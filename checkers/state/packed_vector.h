@@ -56,8 +56,8 @@ public:
     };
 
     PackedVector() = default;
-    /// Multiplies the number of unpacked blocks by `times`. Use this constructor if the entries are
-    /// accessed out of order.
+    /// Creates a vector that keeps `times` times as many blocks unpacked as usual. Use this
+    /// constructor if the entries are accessed out of order.
     explicit PackedVector(std::size_t times) { packing_.plain_blocks *= times; }
 
     std::size_t size() const { return size_; }
@@ -107,8 +107,9 @@ public:
     }
 
 private:
-    /// An entry or a step, represented as 32-bit words. Arithmetic is modulo 2^32. One instruction
-    /// adds four words, which makes packing and unpacking three times as fast.
+    /// An entry, or the difference between two entries, represented as 32-bit words. Arithmetic is
+    /// modulo 2^32. One SIMD instruction adds four words, which makes packing and unpacking three
+    /// times as fast.
     using FourWords [[gnu::vector_size(16)]] = std::uint32_t;
     struct Words {
         FourWords fours[(sizeof(T) + 15) / 16] = {};

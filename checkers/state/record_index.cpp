@@ -177,8 +177,8 @@ void RecordIndex::enter_written(std::uint32_t number, std::int64_t offset, SendR
     const WrittenBatch& batch = logs_.written()[number];
     OffsetRow row = offsets_[batch.partition].get(offset);
     const bool read = row.fate == OffsetFate::kRead;
-    // A consumer may have read a different record at this offset. Keep that record in the row if
-    // log truncation removed this batch before it was committed.
+    // A consumer may have read a different record at this offset. In that case, do not overwrite
+    // the row with this batch if log truncation removed the batch before it was committed.
     const bool is_other = row.seen != kNoEvent && send.known() && send != row.send;
     const bool was_committed = batch.committed != kNoEvent || batch.cut == kNoEvent;
     if (!is_other || batch.survives || was_committed) {
@@ -242,7 +242,7 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     const auto is_aborted = [&](const OffsetRow& row) {
         return fate_of(row) == TransactionFate::kAborted;
     };
-    // Records beyond the end of the log were removed by truncation, not by compaction.
+    // Ignore records beyond the end of the log, because truncation removed them and not compaction.
     const ReadSpan* log = final_[partition];
     const auto is_behind = [&](std::int64_t offset) { return log && offset >= log->final_end; };
     std::map<std::uint32_t, std::int64_t> last;
@@ -346,9 +346,9 @@ void RecordIndex::settle_locations() {
         const WrittenBatch* batch =
             location.written == kNoNumber ? nullptr : &logs_.written()[location.written];
         const bool seen_by_all = batch && batch->committed != kNoEvent;
-        // This batch may have been lost, and another batch may have taken its offset. If compaction
-        // then emptied the offset, it removed the other batch's record. The record of this batch
-        // still counts as lost, and not as deleted.
+        // A record still counts as lost, and not as deleted, if its batch was lost and another
+        // batch took its offset. If compaction later emptied the offset, it removed the other
+        // batch's record.
         const bool is_displaced =
             batch && !batch->survives && row->written != kNoNumber &&
             logs_.written()[row->written].survives &&
@@ -357,8 +357,9 @@ void RecordIndex::settle_locations() {
         location.deleted = row->fate == OffsetFate::kDeleted && !is_displaced &&
                            (location.delivered != kNoEvent || seen_by_all || location.told);
         location.survives = location.final_read != kNoEvent;
-        // The topic was deleted, and a new topic with the same name can have a different record at
-        // this offset.
+        // If the topic was deleted and the run has no events from brokers, the record counts as
+        // deleted unless the final read found it. A new topic with the same name can have a
+        // different record at this offset.
         if (!sees_nodes_ && logs_.partitions()[location.partition].topic_deletion())
             location.deleted = !location.survives;
         if (!last || location.offset >= last->final_end) {

@@ -21,7 +21,8 @@ namespace assize::checkers::state {
 /// An offset at which the record of a send is or was stored, according to any client or broker.
 struct RecordLocation {
     std::uint32_t partition;
-    std::uint32_t next = kNoNumber;  // The index of the previously found location of the same send.
+    /// The next entry in the linked list of this send's locations, which is ordered newest first.
+    std::uint32_t next = kNoNumber;
     std::int64_t offset;
     std::uint32_t written = kNoNumber;  // The last batch that a leader wrote at this offset.
     bool told = false;  // True if the producer reported this offset to the application.
@@ -35,7 +36,7 @@ struct RecordLocation {
     /// brokers.
     TransactionFate seen_fate = TransactionFate::kNone;
     sim::EventId delivered = kNoEvent;   // The first delivery to a reader.
-    sim::EventId final_read = kNoEvent;  // The delivery to the final read.
+    sim::EventId final_read = kNoEvent;  // The event at which the final read received the record.
 
     /// Returns true if the record was delivered from this offset before `batch` was written. The
     /// delivered record then came from an earlier batch, which was lost.
@@ -58,7 +59,8 @@ enum class OffsetFate : std::uint8_t {
 ENUM_NAMES(OffsetFate);
 
 struct OffsetRow {
-    /// The send whose record was most recently stored at this offset. Unset if the send is unknown.
+    /// The send whose record was most recently stored at this offset. `send.known()` is false if
+    /// the send is unknown.
     SendRef send;
     sim::EventId seen = kNoEvent;  // The first delivery of the record.
     std::uint32_t read_span = kNoNumber;
@@ -126,7 +128,8 @@ public:
         std::set<SendRef> expired_tombstones = {};
     };
 
-    /// `read` is null if the run has events from brokers.
+    /// `read` provides the outcomes of transactions as clients saw them. Pass null if the run has
+    /// events from brokers.
     /// Requires: `sends`, `logs` and `read_spans` must outlive this object, and must not receive
     /// any more events.
     RecordIndex(Compaction compaction, const Sends& sends, const Logs& logs,
@@ -211,8 +214,9 @@ private:
     const ReadSpans& read_spans_;
     std::vector<std::size_t> base_;  // For each producer, the index of its first send.
     /// The locations of all sends. The first part of the vector has the latest location of each
-    /// send, at index_of(send). An entry without a partition means that the send has no location.
-    /// The second part has the earlier locations. The records of one partition may be far apart.
+    /// send, at index_of(send). If that entry has no partition, the send has no location. The
+    /// second part has the earlier locations. The records of one partition may be far apart, so the
+    /// vector keeps 32 times the usual number of blocks unpacked.
     PackedVector<RecordLocation> locations_ = PackedVector<RecordLocation>(32);
     std::vector<OffsetMap<OffsetRow>> offsets_;
     std::vector<const ReadSpan*> final_;  // The final read of each partition.

@@ -70,7 +70,8 @@ bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history
                   const RunState& run) {
     const std::int64_t first = history.stretches.empty() ? 0 : history.stretches.front().begin;
     if (first > 0 && first <= run.deleted_below(part.partition)) return false;
-    // A worker keeps its state from an earlier topic that had the same name.
+    // If an earlier topic had the same name, the pipeline's state can still include records of that
+    // topic. We therefore return false.
     if (run.ledger().logs().at(history.partition).before != kNoNumber) return false;
     const auto begins_late = [&](const std::string& worker) {
         const ConsumerSetup* consumer = run.setup().consumer(worker);
@@ -80,9 +81,10 @@ bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history
            std::ranges::none_of(part.pipeline->workers, begins_late);
 }
 
-/// Handles partitions that a group gets after it has started. With auto.offset.reset=latest, the
-/// group reads such a partition from the log end and can miss records. This function sets the
-/// partition's `due_since` to the event at which the group started.
+/// Finds the partitions that a group got only after it had started to read. With
+/// auto.offset.reset=latest, the group reads such a partition from the log end and can miss
+/// records. To detect these records later, we set the partition's `due_since` to the event at which
+/// the group started to read.
 void note_late_partitions(std::vector<GroupPartition>& histories, const RunState& run) {
     // For each group, the stretch (period of continuous reading) that started first.
     std::map<std::uint32_t, const Stretch*> starts;
@@ -207,12 +209,12 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
         part.owner = ledger_.read_spans().reader_name(owner->reader);
         part.owned_since = owner->assigned;
     }
-    // We need the final read to distinguish a skipped record from a record that is not processed
-    // yet.
+    // Search for skipped records only at the end of the run. Before the final read, we cannot tell
+    // whether a record was skipped or is not processed yet.
     if (!ledger_.is_provisional()) part.skips = find_skips(ledger_, history, part.repeats.offsets);
-    // No owner of the partition ever got a position, so the group has no start offset. With
-    // auto.offset.reset=earliest, the records therefore count as not processed yet, even if the
-    // owner has left the group.
+    // If no owner of the partition ever got a position, the group has no start offset. With
+    // auto.offset.reset=earliest, we then count the records as not processed yet, even if the owner
+    // has left the group.
     if (history.stretches.empty() && !history.read_spans.empty()) {
         const ConsumerSetup* member = run.setup().consumer(
             ledger_.read_spans().reader_name(history.read_spans.back()->reader));

@@ -66,8 +66,8 @@ public:
     std::vector<GroupSummary> summaries(const RunState& run,
                                         const PromiseOfIncident& promise_of) const;
 
-    /// Returns the backlog of a group or a pipeline whose application is too slow. The result is
-    /// empty if the group is not behind, or if it is behind for another reason.
+    /// Returns the backlog of a group or a pipeline whose application is too slow. All fields of
+    /// the result are zero if the group is not behind, or if it is behind for another reason.
     Backlog backlog_of(std::string_view group, const RunState& run) const;
 
 private:

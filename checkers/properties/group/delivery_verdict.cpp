@@ -36,15 +36,15 @@ sim::EventId time_of(const Incident& incident, const RunState& run) {
     if (at == state::kNoEvent && incident.kind == CauseKind::kNotDelivered) {
         at = incident.one->first_delivery_above(incident.last);
     }
-    // No consumer has started at the committed offset. The records count as skipped when the topic
-    // is deleted, because no consumer can read them afterwards.
+    // If the group committed an offset past the records but no consumer has started at that offset,
+    // use the deletion of the topic. After the deletion, no consumer can read the records.
     if (at == state::kNoEvent && incident.anomaly == GroupAnomaly::kSkipped && incident.request) {
         at = deletion_of_topic(incident.partition, run.ledger());
     }
     if (at == state::kNoEvent) return run.last_event();
-    // Later events can be part of the violation, so we use the latest of them. For example, a
-    // record can be written at an offset that the group has already passed. A pipeline's result can
-    // also be lost later.
+    // The violation may be complete only after the group has moved on, so we return the latest
+    // event that contributes to it. For example, a record can be written at an offset that the
+    // group has already passed, or a pipeline's output record can be lost later.
     if (incident.anomaly == GroupAnomaly::kSkipped) {
         at = std::max(
             {at, last_change_of(incident.send, run), commit_of_skipped(incident, run.ledger())});

@@ -190,8 +190,8 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
     const auto add = [&](sim::EventId event, std::string_view role) {
         steps.push_back({event, std::string(role)});
     };
-    // `role` is the label of an event. Reports print the event itself next to the label, so the
-    // label only needs to say why the event matters.
+    // The second argument of add() is a label. Reports print the event itself next to the label, so
+    // the label only needs to say why the event matters.
     add(incident.processed, repeated ? "the first time" : "delivered");
     if (const state::CommitRequest* request = incident.request) {
         const bool is_passed = request->offset > incident.first;

@@ -90,7 +90,8 @@ private:
         Processed known = found_.offsets.get(now.offset);
         CHECKER_ASSERT(known.last <= now.event,
                        "records are taken in the order of their processing");
-        // After a truncation, an offset can hold a different record.
+        // After a log truncation, the offset can hold a different record. Such a record is new, so
+        // it does not count as a repetition.
         if (known.times == 0 || known.send != now.send) {
             known = {.send = now.send, .times = 0};
             found_.records += 1;
@@ -205,9 +206,10 @@ private:
 
     const GroupPartition& history_;
     Repeats found_;
-    /// Keyed by the indexes of the two stretches and by the kind of cause.
+    /// The repetitions found so far. The key consists of the two periods of reading (indexes into
+    /// GroupPartition::stretches) and the kind of cause.
     std::map<Key, Incident> incidents_;
-    /// `between_` caches the result for the stretches `former_` and `later_`.
+    /// A cache: `between_` holds the commits between the periods of reading `former_` and `later_`.
     const Stretch* former_ = nullptr;
     const Stretch* later_ = nullptr;
     CommitsBetween between_;

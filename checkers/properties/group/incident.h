@@ -71,8 +71,9 @@ struct Incident {
     sim::EventId processed = state::kNoEvent;
     /// The event at which the first record was processed again.
     sim::EventId again = state::kNoEvent;
-    sim::EventId began = state::kNoEvent;  // The event at which `other` got its position.
-    std::int64_t began_at = 0;             // The position that `other` got.
+    /// The event at which the next consumer (`other`) got its starting position.
+    sim::EventId began = state::kNoEvent;
+    std::int64_t began_at = 0;  // The position that `other` got.
     /// The reason why `other` got this position.
     std::optional<model::PositionReason> position_by = std::nullopt;
     state::SendRef result = {};  // For a pipeline, the last result of the first input.

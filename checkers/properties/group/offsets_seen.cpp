@@ -70,7 +70,9 @@ public:
                 source = &each;
         }
         if (source && source->began >= acknowledged->began) return;
-        // A commit that received no response can take effect at any later time.
+        // If the commit of the fetched offset (`source`) had not succeeded when the `acknowledged`
+        // commit began, it may have taken effect later. The response is then not stale, so we check
+        // only whether the committed offset decreased.
         if (source && !(source->ok() && source->ended < acknowledged->began)) {
             return check_decrease(*acknowledged, *source, answer.event);
         }

@@ -21,8 +21,9 @@ namespace assize::checkers {
 /// must start at the last acknowledged commit, or at a commit that may have taken effect later.
 void add_offsets_seen_by_members(Findings& findings, const RunState& run);
 
-/// Collects the committed offsets that the operator fetches with read_offsets. If the run has no
-/// events from coordinators, the operator emits these offsets itself, directly after each response.
+/// Collects the committed offsets that the simulated admin client fetches for the action
+/// read_offsets. If the run has no events from coordinators, the admin client itself emits an event
+/// with the offsets directly after each response.
 class OffsetsOfOperator {
 public:
     using Events =

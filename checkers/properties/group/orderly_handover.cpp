@@ -17,7 +17,8 @@ Findings check_orderly_handover(const RunState& run, const GroupDelivery& groups
     for (const GroupDelivery::Part& part : groups.parts(run)) {
         if (part.pipeline) continue;
         for (const Incident& each : part.repeats.incidents) {
-            // kMovedBeforeCommit means that the member never tried to commit the records.
+            // Report only records that the member never tried to commit (kMovedBeforeCommit) before
+            // it handed the partition over.
             if (each.kind != CauseKind::kMovedBeforeCommit || !is_handed_over(*each.one)) continue;
             // If the coordinator has removed a member, the next owner can start before the member
             // notices and gives up the partition. That is not an orderly handover.

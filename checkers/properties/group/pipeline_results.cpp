@@ -89,7 +89,8 @@ void take_results(GroupPartition& history, const Ledger& ledger) {
 
 WrongFolds find_wrong_folds(const GroupPartition& history, const Ledger& ledger) {
     const std::vector<CommittedResult> results = committed_results(history, ledger);
-    std::map<std::uint32_t, state::Fold> folds;  // The fold for each record key.
+    // For each record key, the running hash of the input records with that key.
+    std::map<std::uint32_t, state::Fold> folds;
     WrongFolds wrong;
     auto next = results.begin();
     const auto& rows = ledger.record_index().offsets(history.partition);

@@ -27,13 +27,15 @@ struct WrongFolds {
         std::string expected;  // The count and the fold, such as "3/00c0ffee00c0ffee".
         std::string observed;
         sim::EventId event;  // The event that created the result.
-        /// The event that created the worker's first result after the partition was assigned.
+        /// The event at which the pipeline's worker created its first output record after it was
+        /// assigned the partition.
         sim::EventId restored;
     };
     std::int64_t count = 0;
     std::optional<Case> first = std::nullopt;
 };
 
+/// Finds the committed output records whose hash of the inputs (the fold) is wrong.
 /// Requires: The pipeline must have started at the first record of the partition, and must have
 /// received every record that was deleted later.
 WrongFolds find_wrong_folds(const GroupPartition& history, const state::Ledger& ledger);

@@ -92,8 +92,8 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
                 };
             }
         }
-        // A repeated or skipped input also causes wrong folds in its partition, so these folds are
-        // not reported separately.
+        // Each output record contains a hash of its inputs (the fold). A repeated or skipped input
+        // also makes this hash wrong, so we do not report the wrong hash separately in that case.
         const bool has_incident = !part.repeats.incidents.empty() || !part.skips.incidents.empty();
         if (part.wrong_folds.first && !has_incident)
             wrong_results.push_back(wrong_result_of(part, ledger));

@@ -49,10 +49,10 @@ void SingleOwner::on_view(const EventOf<sim::ProcessStarted, model::MessageSent>
     }
 }
 
-/// Returns true if both consumers started so recently that none of their timeouts can have expired.
-/// We measure from the start of each process, because a member's timers cannot start earlier. We do
-/// not measure from the last heartbeat, because a replaced coordinator may have responded to that
-/// heartbeat.
+/// Returns true if both consumers started so recently that neither session.timeout.ms nor
+/// max.poll.interval.ms can have expired. We measure from the start of each process, because a
+/// member's timers cannot start earlier. The last heartbeat would be unreliable, because the
+/// response may have come from a coordinator that had already been replaced.
 bool SingleOwner::are_within_timeouts(const std::string& one, const std::string& other,
                                       sim::Instant at) const {
     if (!of_consumer_protocol_.contains(one) && !of_consumer_protocol_.contains(other))
@@ -91,7 +91,8 @@ void SingleOwner::on(const model::PartitionRevoked& fact, const sim::Event& even
         process_of(event));
 }
 
-/// Moves the partitions that a consumer keeps to the new generation.
+/// After a rebalance, updates the member id and the generation for each partition that the consumer
+/// still owns.
 void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event) {
     const std::string consumer = process_of(event);
     const std::string group(fact.group);
@@ -104,8 +105,9 @@ void SingleOwner::on(const model::ConsumerRebalanceEnded& fact, const sim::Event
 }
 
 /// Handles a change of the coordinator. The new coordinator's log may contain the removal of a
-/// member that the previous coordinator still knew. We therefore restore all removals that we have
-/// ever seen. Directly after this event, the new coordinator reports its actual members as added.
+/// member that the previous coordinator still knew. We therefore treat every member that was ever
+/// removed as removed again. This is safe, because the new coordinator reports its actual members
+/// as added directly after this event.
 void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "group") continue;

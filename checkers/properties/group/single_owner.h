@@ -41,8 +41,8 @@ public:
         : trace_(trace), setup_(setup), box_(box) {}
 
     void on_event(const Events& event);
-    /// Handles the events of clients in a run that has no events from the nodes. In such a run, we
-    /// must infer from these events which consumers are still members.
+    /// Handles the events of clients if the run has no events from the brokers. We must then infer
+    /// from the clients' behaviour which consumers are still group members.
     void on_view(const EventOf<sim::ProcessStarted, model::MessageSent>& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
@@ -101,7 +101,7 @@ private:
     std::vector<Case> cases_;
     std::int64_t assigned_ = 0;
     std::int64_t zombies_ = 0;
-    // on_view() sets the following fields.
+    // The next two fields are used only if the run has no events from the brokers. See on_view().
     std::set<std::string> of_consumer_protocol_;  // The processes that use the KIP-848 protocol.
     bool was_instance_fenced_ = false;
 };

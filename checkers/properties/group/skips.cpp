@@ -42,8 +42,9 @@ public:
             const bool is_hidden = history_.reads_committed && !ledger_.is_for_committed_readers(
                                                                    history_.partition, offset, row);
             if (is_hidden) return;
-            // For a pipeline, a delivery does not count, because the pipeline reads the inputs
-            // again if their transaction aborts.
+            // A record that was delivered to the group must be processed, even if a later fetch may
+            // omit it. Pipelines are exempt, because they fetch their inputs again if the
+            // transaction aborts.
             const bool is_given = given_.find(offset) && history_.inputs.empty();
             if (row.may_be_left_out(history_.reads_committed) && !is_given) return;
             const auto last = std::ranges::find_if(last_, [&](std::size_t stretch) {
@@ -54,8 +55,8 @@ public:
             if (row.compacted_elsewhere && passed_after_cleaning(history_.stretches[*last], offset))
                 return;
             const state::Logs::Deletion* deletion = log().deletion_of(offset);
-            // If no deletion covers the offset, compaction removed the record because a later
-            // record has the same key.
+            // Ignore a record that compaction removed. Compaction is the cause if the record is
+            // gone but no known deletion covers its offset.
             if (row.fate == OffsetFate::kDeleted && (!deletion || row.compacted_elsewhere)) return;
             if (deletion && !was_passed(offset, *last, *deletion)) {
                 found_.never_seen += 1;
@@ -69,8 +70,8 @@ public:
     }
 
 private:
-    /// Fills `last_`, newest stretch first. A stretch is a period in which a consumer read
-    /// continuously. We omit a stretch if a later stretch started at the same or a lower offset.
+    /// Fills `last_` with the periods of continuous reading (stretches), newest first. A period is
+    /// omitted if a later period started at the same or a lower offset.
     void note_last_stretches() {
         for (std::size_t i = history_.stretches.size(); i-- > 0;) {
             const std::int64_t begin = history_.stretches[i].begin;
@@ -93,10 +94,10 @@ private:
         return known && known->times > 0 && (!row.send.known() || known->send == row.send);
     }
 
-    /// Returns the stretch (period of continuous reading) in which the group continued after
-    /// `offset`, or null. That stretch may have started earlier than `stretch`. For example,
-    /// consumer 2 takes over the partition, and then the former owner, consumer 1, moves its
-    /// position back.
+    /// Returns the period of continuous reading (Stretch) in which the group continued after
+    /// `offset`, or null. The returned period may have started earlier than the period with the
+    /// index `stretch`. This happens if consumer 2 takes over the partition, and the former owner
+    /// then moves its own position back.
     const Stretch* after(std::size_t stretch, std::int64_t offset) const {
         const std::vector<Stretch>& all = history_.stretches;
         if (stretch + 1 < all.size()) return &all[stretch + 1];
@@ -112,10 +113,10 @@ private:
 
     const state::Logs::Partition& log() const { return ledger_.logs().at(history_.partition); }
 
-    /// Returns true if compaction explains why the consumer of `stretch` did not receive the record
-    /// at `offset`. The log cleaner must have cleaned the offset before the consumer passed it. It
-    /// does not matter whether an earlier consumer received the record and died before processing
-    /// it.
+    /// Returns true if the consumer of `stretch` did not receive the record at `offset` because of
+    /// compaction. This requires that the log cleaner had cleaned the offset before the consumer
+    /// passed it. The result is true even if an earlier consumer received the record and died
+    /// before processing it.
     bool passed_after_cleaning(const Stretch& stretch, std::int64_t offset) const {
         if (stretch.end <= offset) return false;
         for (const Delivery& each : stretch.read_span->deliveries) {
@@ -150,7 +151,8 @@ private:
         if (next) explain(found, *next, given);
         if (history_.undecided.contains(offset) ||
             (!next && !explain_last(found, stretch, given))) {
-            // A delayed request can write a record while the final read runs.
+            // Ignore a record beyond the end of the final read. A delayed Produce request can write
+            // such a record while the final read runs.
             if (final_read_ && offset >= final_read_->final_end) return;
             if (found_.behind == 0) found_.behind_from = offset;
             found_.behind += 1;
@@ -254,7 +256,8 @@ private:
 
     void note_last_commit() {
         for (const CommitRequest& request : history_.commits->requests) {
-            // Commits after the deletion can belong to a new topic with the same name.
+            // Stop at the deletion of the topic, because later commits can belong to a new topic
+            // with the same name.
             if (log().topic_deletion() && request.began > log().topic_deletion()->event) return;
             if (request.ok()) last_commit_ = &request;
         }
@@ -276,14 +279,17 @@ private:
     const ProcessedOffsets& processed_;
     const ReadSpan* const final_read_ = ledger_.read_spans().final_of(history_.partition);
     Skips found_;
-    /// Keyed by the index of the last stretch and by the kind of cause.
+    /// The skips found so far. The key consists of the last period of reading that started at or
+    /// before the record (an index into GroupPartition::stretches) and the kind of cause.
     std::map<Key, Incident> incidents_;
-    std::vector<std::size_t> last_;  // Indexes of stretches, sorted by decreasing start offset.
+    /// Indexes into GroupPartition::stretches, sorted by decreasing start offset.
+    std::vector<std::size_t> last_;
     state::OffsetMap<FirstDelivery> given_;
     /// The highest processed record in each read span.
     std::vector<std::optional<state::Processing>> highest_;
     const CommitRequest* last_commit_ = nullptr;  // The last acknowledged commit.
-    /// `request_` caches the result of request_before() for this stretch.
+    /// A cache for request_before(): `request_of_` is the last argument, and `request_` is the
+    /// commit that was found for it.
     const Stretch* request_of_ = nullptr;
     const CommitRequest* request_ = nullptr;
 };

@@ -80,8 +80,8 @@ Violation ClusterRecovers::violation_of(Scope scope, sim::EventId at) const {
         .anomaly = Anomaly::kNoRecovery, .scope = std::move(scope), .at = at, .describe = describe};
 }
 
-/// Returns the differences between the brokers' state and the znodes. The result is empty unless
-/// the cluster uses ZooKeeper and appeared to have recovered.
+/// Returns the differences between the brokers' state and the znodes. Returns an empty list if the
+/// cluster does not use ZooKeeper, or if healing has not ended successfully.
 std::vector<ControlChecker::Disagreement> ClusterRecovers::disagreements() const {
     const ZooKeeperChecker* zookeeper = run_.white_box().zookeeper();
     if (!zookeeper || !run_.healing().ended || run_.healing().has_failed()) return {};
@@ -122,9 +122,9 @@ Findings ClusterRecovers::finish(const RunState& run) {
     for (const std::string& name : partitions_)
         found.push_back(violation_of({.partition = name}, *healing.ended));
     for (const std::string& name : leaderless()) {
-        // A dead broker can be elected until its session expires, which may be after healing. We do
-        // not report the partition if it still has that broker as its leader and had a leader when
-        // healing ended.
+        // The controller can elect a dead broker until the broker's session expires, which may be
+        // after healing. So we do not report a partition that had a running leader when healing
+        // ended, as long as the metadata still names a leader.
         const bool is_too_early =
             run.losses().in_force(name)->leader && !leaderless_.contains(name);
         if (is_too_early || partitions_.contains(name)) continue;

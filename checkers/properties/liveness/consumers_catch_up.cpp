@@ -58,8 +58,9 @@ void ConsumersCatchUp::on_event(const Events& event) {
     }
 }
 
-/// Discards the deliveries from a deleted topic. If the topic is created again, a consumer
-/// continues at its old position, unless that position is out of range.
+/// Discards what we know about the deliveries from a deleted topic. We keep each consumer's
+/// position, because the consumer continues at that position if the topic is created again and the
+/// position is in range.
 void ConsumersCatchUp::forget(std::string_view topic) {
     for (auto& [key, position] : positions_) {
         if (topic_of(key.second) != topic) continue;

@@ -50,7 +50,7 @@ private:
         sim::EventId delivered_at{0};
         bool was_moved = false;  // True if the position was set after the last delivery.
         std::optional<std::int64_t> next = {};  // The offset after the last delivered record.
-        /// True if the topic was deleted. The topic may never be created again.
+        /// True if the topic was deleted. It is then possible that the topic no longer exists.
         bool topic_deleted = false;
     };
     struct FinalRead {

@@ -102,7 +102,7 @@ std::vector<std::string> GroupStabilises::unowned(const Group& group, sim::Insta
             const std::optional<sim::Instant>& added = known->second.added[i];
             if (added && at - *added < group.metadata_max_age) continue;
             std::string partition = fmt::format("{}-{}", topic, i);
-            // The creation of this partition was never committed.
+            // Skip the partition if the metadata record that created it was never committed.
             if (added && !losses_.in_force(partition)) continue;
             const auto owners = group.owners.find(partition);
             if (owners == group.owners.end() || owners->second.empty()) {
@@ -130,8 +130,8 @@ void GroupStabilises::look_at_groups(const sim::Event& event) {
 
 bool GroupStabilises::is_pending(const RunState& run) const {
     return !run.healing().has_failed() && std::ranges::any_of(groups_, [&](const auto& group) {
-        // A group that was stable can lose members again if their JoinGroup requests wait for a
-        // dead coordinator.
+        // Check the current state as well as `stable_at`. A group that was stable can lose members
+        // again if their JoinGroup requests wait for a dead coordinator.
         return !(group.second.stable_at && is_stable(group.first, group.second)) &&
                run.has_running_member(group.first);
     });

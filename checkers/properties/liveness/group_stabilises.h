@@ -72,13 +72,13 @@ private:
     const LossOracle& losses_;
     GroupStates states_{trace_};
     std::map<std::string, Group, std::less<>> groups_;
-    /// The partitions of a topic. If the trace shows how many partitions a controller has created,
-    /// we use that number. Otherwise, we use the configuration. The configuration is less reliable,
-    /// because it includes partitions that were requested but may not exist.
+    /// The partitions of a topic. Their number comes from the controller's events if possible, and
+    /// otherwise from the configuration. The configuration is less reliable, because it includes
+    /// partitions that were requested but may not exist.
     struct Topic {
         std::size_t created = 0;
-        /// The creation time of each partition. Empty if the partition existed before the clients
-        /// started.
+        /// The creation time of each partition. An entry is std::nullopt if the partition existed
+        /// before the clients started.
         std::vector<std::optional<sim::Instant>> added = {};
         std::size_t count() const { return created > 0 ? created : added.size(); }
     };

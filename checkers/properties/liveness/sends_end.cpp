@@ -82,8 +82,9 @@ void SendsEnd::on_event(const Events& event) {
     open_.erase(open);
 }
 
-/// Stores the partition of a failed batch in its sends. The ledger knows a send's partition only if
-/// the application chose the partition or the batch was sent.
+/// Stores the partition of a failed batch in each send of that batch. We cannot use the Ledger for
+/// this, because it knows a send's partition only if the application chose the partition or the
+/// batch was sent.
 void SendsEnd::note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event) {
     for (const sim::Subject& subject : event.about.subjects) {
         if (subject.kind != "send") continue;
@@ -137,10 +138,12 @@ Findings SendsEnd::finish(const RunState& run) {
         // The cluster counts as recovered even if a partition has too few replicas for acks=all. We
         // must therefore check separately that the partition was writable.
         const auto is_writable = [&](const std::string& partition) {
-            // A batch can be waiting for a partition of an earlier topic that had the same name.
+            // If the topic was recreated, the batch may be waiting for a partition of the old
+            // topic. The partition then does not count as writable.
             if (run.partition_history().with_label(partition).size() > 1) return false;
-            // After a loss of records, the producer may give a batch new sequence numbers. The
-            // leader can reject that batch until the batch expires.
+            // A partition that has lost records does not count as writable. After such a loss, the
+            // producer may give a batch new sequence numbers, and the leader can reject the batch
+            // until it expires.
             // Source: TransactionManager.canRetry.
             const auto is_of_it = [&](const Loss& loss) { return loss.is_in(partition); };
             if (std::ranges::any_of(run.losses().losses(), is_of_it)) return false;

@@ -60,14 +60,15 @@ private:
         sim::Duration took;
         /// The send's partition. Set only if the send timed out after healing.
         std::string stuck_in = {};
-        /// Describes the partition's leader if the leader advertises an unreachable address.
+        /// A description of the partition's leader. Set only if the leader advertises an address
+        /// that clients cannot reach.
         std::string unreachable = {};
     };
     /// The producer's name and the number of the send.
     using Key = std::pair<std::string, std::int64_t>;
 
-    /// Returns true if a real producer emitted the event. We do not know the timeouts of real
-    /// producers.
+    /// Returns true if the event comes from a real producer, as opposed to a simulated one. The
+    /// distinction matters because we do not know the timeouts of real producers.
     bool is_of_real_producer(const sim::Event& event) const;
     sim::Duration bound_of(const std::string& producer) const;
     sim::Duration paused(const std::string& producer) const;

@@ -13,8 +13,9 @@ using state::kNoNumber;
 
 namespace {
 
-/// kTimeToNotice is transaction.abort.timed.out.transaction.cleanup.interval.ms. kTimeForMarkers is
-/// the time that we allow for writing the markers.
+/// kTimeToNotice is the interval at which a coordinator looks for timed-out transactions
+/// (transaction.abort.timed.out.transaction.cleanup.interval.ms). kTimeForMarkers is the time that
+/// we allow for writing the markers.
 constexpr sim::Duration kTimeToNotice = sim::Duration::seconds(10);
 constexpr sim::Duration kTimeForMarkers = sim::Duration::seconds(20);
 constexpr std::size_t kEarlierStatesKept = 8;

@@ -52,9 +52,10 @@ private:
             return state == "Ongoing" || state == "PrepareCommit" || state == "PrepareAbort";
         }
     };
-    /// A transaction that stays open.
+    /// A hanging transaction, which has stayed open for too long.
     struct Hanging {
-        std::string partition;  // Empty if the transaction has no records in any log.
+        /// The partition's name, or "" if the transaction has no records in any log.
+        std::string partition;
         std::int64_t first = 0;
         std::int64_t producer_id;
         const Known* known;  // Null if no coordinator knows the producer id.

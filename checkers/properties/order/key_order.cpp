@@ -30,7 +30,8 @@ struct PartitionMismatch {
 /// The partitions to which one incarnation of a producer sent a key.
 struct Home {
     SendRef first;
-    /// Stored as names, because a topic can be deleted and created again.
+    /// The partitions' names. We do not use partition numbers, because a partition gets a new
+    /// number if its topic is deleted and created again.
     std::set<std::string_view> partitions = {};
 };
 

@@ -29,7 +29,8 @@ public:
 private:
     /// For each topic, the times at which its partitions were created.
     std::map<std::string, std::set<sim::Instant>, std::less<>> created_;
-    /// The number of times that the operator tried to create a topic or to add partitions.
+    /// The number of times that the simulated admin client tried to create a topic or to add
+    /// partitions.
     std::size_t changes_asked_ = 0;
 };
 

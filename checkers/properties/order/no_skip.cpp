@@ -42,7 +42,8 @@ public:
 
     void search() {
         for (const ReadSpan& read_span : ledger_.read_spans().all()) {
-            // If the start position is unknown, the first delivery may have any offset.
+            // If the reader's start position is unknown, we cannot check for a gap before the first
+            // delivery.
             bool known = read_span.from != state::kNoOffset || begins_with_turn(read_span);
             hides_aborted_ = reads_committed(run_, ledger_, read_span);
             for_each_delivery(read_span, [&](const Delivery& delivery, std::int64_t at_least,

@@ -40,8 +40,9 @@ public:
                 const bool is_aborted = ledger_.fate_of(row) == state::TransactionFate::kAborted;
                 if (!row.send.known() || is_aborted) return;
                 if (is_there(row)) return look_at(partition, offset, row.send);
-                // This copy of the record was deleted before it was read. We still mark the record
-                // as seen, so that a later copy counts as a duplicate and not as a reordering.
+                // The record at this offset may have been deleted before anyone read it. We still
+                // mark the send as seen. If a retry wrote the record again at a higher offset, that
+                // record then counts as a duplicate and not as a reordering.
                 const bool was_kept =
                     row.written != kNoNumber && ledger_.logs().written()[row.written].survives;
                 if (row.fate == OffsetFate::kDeleted && was_kept) {
@@ -61,8 +62,8 @@ private:
         std::int64_t offset;
     };
 
-    /// Returns true if the record was truncated. An offset can be marked as deleted although its
-    /// record was truncated before the deletion.
+    /// Returns true if log truncation removed the record. `row.fate` does not show this, because it
+    /// can be kDeleted even if the record was truncated before the offset was deleted.
     bool was_cut_off(const OffsetRow& row) const {
         if (row.written == kNoNumber) return false;
         const state::WrittenBatch& batch = ledger_.logs().written()[row.written];

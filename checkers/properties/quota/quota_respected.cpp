@@ -104,7 +104,8 @@ QuotaRespected::Quota QuotaRespected::quota_of(const model::QuotaCharged& charge
 void QuotaRespected::check_rate(const Events& event, const Node& node, const Quota& quota) {
     const model::QuotaCharged& charge = *event.as<model::QuotaCharged>();
     const bool is_mutation = charge.key == kMutationRate;
-    const std::int64_t rate = *quota.record->value;  // Rounded down.
+    // The quota per second, rounded down to an integer.
+    const std::int64_t rate = *quota.record->value;
     // Mutations are counted separately for each quota record, because tokens that a client used
     // under an earlier, higher quota do not count against the new quota.
     const std::string key = is_mutation ? std::to_string(quota.record->offset) : quota.record->key;

@@ -38,8 +38,8 @@ public:
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
     Answers answers() const override { return Answers::kAtOnce; }
-    /// Returns true while a client is throttled. The client's time to catch up starts only after
-    /// the throttling ends.
+    /// Returns true while a client is throttled, so that the run continues. The time that a client
+    /// gets to catch up starts only after the throttling ends.
     bool is_pending(const RunState& run) const override { return run.now() < throttled_until_; }
 
 private:
@@ -54,7 +54,7 @@ private:
     };
     struct Quota {
         const Record* record = nullptr;  // Null if the client has no quota.
-        /// The last record that removed a quota that would apply to this client.
+        /// The latest metadata record that removed a quota for this client, or null.
         const Record* removal = nullptr;
         /// Identifies the clients that share the quota. For example, a default quota for users
         /// applies to each user separately, so this field then names the actual user.

@@ -14,7 +14,7 @@ namespace {
 
 constexpr std::size_t kReasonsKept = 100;
 constexpr std::size_t kLongestText = 500;
-/// The suggested fix is conditional, because the operator often intends the denial.
+/// The start of a suggested fix. It begins with "if", because access is often denied on purpose.
 constexpr std::string_view kIfIntended = "if this access is intended, run: ";
 
 /// Quotes a name for a shell, unless it needs no quotes.
@@ -102,8 +102,9 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
                 "(KIP-368), or it does and its request waited behind a slow one"};
 }
 
-/// Explains a real TLS failure that the gateway of `assize serve` has reported. Either side can
-/// have rejected the certificate, and the event contains no names.
+/// Explains a failed TLS handshake of a real client, as reported by the gateway of `assize serve`.
+/// Either the client or the broker can have rejected the certificate. The event does not name them,
+/// so the text says only "a client" and "a broker".
 AccessRefusal explain_real_tls(model::LoginFailed fact) {
     const bool is_of_client = std::exchange(fact.detail, {}).ends_with("of the client");
     AccessRefusal refusal = explain_login(fact, "a broker");

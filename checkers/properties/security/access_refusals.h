@@ -47,7 +47,7 @@ private:
     const SecurityLog& log_;
     std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
-    /// The most recent reason for each host.
+    /// For each host, the reason why its access was most recently rejected.
     std::map<sim::HostId, std::string, std::less<>> by_host_;
     /// The time of each process's most recent error.
     std::map<std::string, sim::Instant> by_process_;

@@ -58,7 +58,8 @@ void Authenticated::on(const model::CertificateAccepted& fact, const Events& eve
 void Authenticated::on(const model::LoginAccepted& fact, const Events& event) {
     findings_.exposure["logins"] += 1;
     Connection* connection = find(fact, event);
-    if (!connection) return;  // An unknown connection is reported at its first request.
+    // If the connection is unknown, we report a violation later, at its first request.
+    if (!connection) return;
     const std::string principal = fmt::format("User:{}", fact.user);
     const std::string what = fmt::format("accepted a login of {} by {}", principal, fact.mechanism);
     if (connection->logged_in && connection->principal != principal) {
@@ -121,7 +122,8 @@ void Authenticated::on(const model::RequestAdmitted& fact, const Events& event) 
     if (fact.principal != connection->principal)
         return refuse("on a connection of " + connection->principal);
     if (!connection->logged_in || connection->lifetime <= sim::Duration::zero()) return;
-    // The node measures the lifetime with its own clock, which may drift.
+    // Tolerate an excess of one eighth of the session lifetime, because the node measures the
+    // lifetime with its own clock, which may drift.
     const sim::Duration age = event.at - *connection->logged_in;
     if (age - connection->lifetime > connection->lifetime / 8 && !fact.api.starts_with("Sasl")) {
         constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);

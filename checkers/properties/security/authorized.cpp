@@ -39,8 +39,9 @@ void Authorized::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::ChannelClosed>()) {
         requests_.erase(link_of(*ended, event));
     } else if (const auto* sent = event.as<model::ProducerBatchSent>()) {
-        // We cannot match the batches of a real client to its connections, because the client's
-        // events come from a different host than its connections.
+        // Remember the sender's host only for simulated clients. The events of a real client come
+        // from a different host than its connections, so we cannot match its batches to its
+        // connections.
         if (run_.setup().has_real_clients) return;
         senders_.resize(kSendersKept);
         senders_[sent->crc % kSendersKept] = {sent->crc, host_of(event)};
@@ -61,7 +62,8 @@ void Authorized::on(const model::RequestAdmitted& fact, const Events& event) {
     request.api = fact.api;
     request.principal = fact.principal;
     is_past_bootstrap_ = is_past_bootstrap_ || fact.api == "Envelope" || fact.api.ends_with("Acls");
-    // A Metadata request can make the broker create a missing topic on behalf of the client.
+    // Treat a Metadata request like CreateTopics, because it can make the broker create a missing
+    // topic on behalf of the client.
     const std::string api = fact.api == "Metadata" ? "CreateTopics" : request.api;
     forwardable_.emplace(host_of(event), api, request.principal);
 }

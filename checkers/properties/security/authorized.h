@@ -93,8 +93,8 @@ private:
     /// The coordinator that most recently loaded its groups, and the time of that loading. While
     /// loading, a coordinator reports the existing members as added, although they sent no request.
     std::optional<std::pair<sim::ProcessId, sim::Instant>> loaded_;
-    /// The name and creation time of the newest topic. Its initial settings are written at that
-    /// time.
+    /// The name and creation time of the newest topic. We use them to recognize the topic's initial
+    /// settings, which need no AlterConfigs permission.
     std::optional<std::pair<std::string, sim::Instant>> created_;
     /// False during the bootstrap, when ACLs and credentials are created without a request.
     bool is_past_bootstrap_ = false;

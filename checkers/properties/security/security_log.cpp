@@ -97,7 +97,8 @@ const SecurityLog::Node& SecurityLog::node(const sim::Emitter& emitter) const {
     return is_known ? found->second : kUnknown;
 }
 
-/// Snapshots are ignored, because the node that wrote a snapshot has already applied its records.
+/// Marks the records that a node has applied as committed. Snapshots are ignored, because the node
+/// that wrote a snapshot has already applied the snapshot's records.
 void SecurityLog::commit(const model::MetadataApplied& applied, sim::Instant at) {
     while (!applied.snapshot && !decided_.empty() && decided_.begin()->first.first < applied.end) {
         auto record = decided_.extract(decided_.begin());

@@ -28,8 +28,8 @@ public:
     using Events = EventOf<model::AclChanged, model::CredentialChanged, model::MetadataApplied,
                            model::AuthorizerStarted, model::SecurityLoaded>;
 
-    /// A committed record. `acls` and `credentials` are the checksums that `model::SecurityLoaded`
-    /// must contain after this record.
+    /// A committed ACL or credential record. `acls` and `credentials` are the checksums that a node
+    /// must report (in model::SecurityLoaded) after it has applied this record.
     struct Change {
         std::int64_t offset = -1;
         sim::EventId decided_at{0};
@@ -85,7 +85,8 @@ public:
     void on_event(const Events& event);
 
     Answer answer(const model::AccessDecided& question, const Node& node, std::int64_t end) const;
-    /// Returns an empty node if the process has not emitted any of `Events` in this incarnation.
+    /// Returns the state of the node that emitted an event. Returns a default-constructed Node if
+    /// the process has not emitted any of `Events` since it last started.
     const Node& node(const sim::Emitter& emitter) const;
     const std::map<sim::ProcessId, Node>& nodes() const { return nodes_; }
     const std::deque<Entry>& entries() const { return entries_; }
@@ -107,8 +108,9 @@ private:
     Answer by_acls(const model::AccessDecided& question, std::string_view name,
                    std::int64_t end) const;
 
-    /// The records that no node has applied yet, keyed by offset and epoch. For a removal,
-    /// `removed` is set.
+    /// The ACL and credential records that a controller has created but no node has applied yet,
+    /// keyed by offset and epoch. If a record removes an ACL or a credential, Entry::removed is
+    /// set.
     std::map<std::pair<std::int64_t, std::int64_t>, Entry> decided_;
     std::deque<Entry> entries_;
     std::map<std::string, Entry*> in_force_;  // Keyed by id.

@@ -38,13 +38,13 @@ protected:
     /// Reports that the emitter of `event` did `what` instead of `expected`.
     void report(const sim::Event& event, const std::string& what, std::string expected,
                 std::vector<WitnessStep> witness = {});
-    /// Reports that a node did `what` although `revocation` was already committed. The node is the
-    /// emitter of `event`. Nothing is reported shortly after the commit, because a metadata record
-    /// needs some time to reach the node.
+    /// Reports that the node that emitted `event` did `what`, although the permission had already
+    /// been revoked by `revocation`. Nothing is reported shortly after the revocation was
+    /// committed, because a metadata record needs some time to reach the node.
     void report_stale(const sim::Event& event, const std::string& what,
                       const SecurityLog::Change& revocation);
-    /// Adds a violation without raising the alarm. Used for violations that are detected only at
-    /// the end of the run.
+    /// Adds a violation without calling the Alarm callback. Use this function for violations that
+    /// are detected only at the end of the run.
     void add(Anomaly anomaly, std::string node, std::string summary, std::string expected,
              std::vector<WitnessStep> witness);
 

@@ -38,10 +38,10 @@ struct BrokenTransaction {
     Breach breach;
 };
 
-/// Returns true if the send may belong to an earlier, aborted transaction. A real producer can
-/// abort a transaction without an EndTxn request. Its sends then seem to belong to the next
-/// transaction. We recognize such a send because it ends without an acknowledgement before the next
-/// EndTxn. No other send of a real producer ends in this way.
+/// Returns true if the send may belong to an earlier, aborted transaction. A real (not simulated)
+/// producer can abort a transaction without an EndTxn request, so the aborted sends seem to belong
+/// to the next transaction. Such a send ends without an acknowledgement before the next EndTxn
+/// request, which no other send of a real producer does.
 bool is_abandoned_send(SendRef ref, const RunState& run) {
     const Ledger& ledger = run.ledger();
     const state::Send send = ledger.sends().at(ref);

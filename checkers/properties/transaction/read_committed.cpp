@@ -32,8 +32,8 @@ struct Opened {
     std::int64_t producer_id;
     sim::EventId began;
     sim::EventId ended;  // kNoEvent if the end is unknown.
-    /// The event after which consumers may read past the transaction. kNever if the transaction
-    /// stays open.
+    /// The event at which the transaction's marker was committed, so that read_committed consumers
+    /// may read past the transaction. kNever if no marker was ever committed.
     sim::EventId stable;
 };
 
@@ -89,8 +89,9 @@ public:
                 logs));
         }
         if (ledger.sees_nodes()) return;
-        // Without events from the nodes, we know when a transaction ended only if its producer
-        // requested a commit.
+        // The run has no events from the brokers, so we use the producers' events. These show when
+        // a transaction ended only if its producer requested a commit, so we add only such
+        // transactions.
         const std::int64_t log_start = ledger.log_start_seen(partition);
         ledger.record_index().offsets(partition).for_each(
             [&](std::int64_t offset, const OffsetRow& row) {
@@ -238,8 +239,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
     builder.close();
 }
 
-/// The scope of the violation names the transaction that was aborted, or that was still open when
-/// the record was read.
+/// Creates the violation for a dirty read. Violation::scope names the transaction that was aborted,
+/// or that was still open when the record was read.
 Violation violation_of(const DirtyRead& found, const RunState& run) {
     const Ledger& ledger = run.ledger();
     const Opened& opened = found.transaction;
@@ -255,8 +256,8 @@ Violation violation_of(const DirtyRead& found, const RunState& run) {
     const bool is_own =
         fate != TransactionFate::kNone &&
         opened_at(found.delivery.offset, found.row, ledger).producer_id == opened.producer_id;
-    // Until the marker is committed, a loss of records can still change the outcome of the
-    // transaction.
+    // Date the violation no earlier than the commit of the marker. Until then, a loss of records
+    // can still change the outcome of the transaction.
     const sim::EventId closed = opened.stable == kNever ? run.last_event() : opened.stable;
     return {
         .anomaly = is_aborted ? Anomaly::kAbortedRead

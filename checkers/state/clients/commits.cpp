@@ -8,8 +8,9 @@ namespace assize::checkers::state {
 namespace {
 
 /// Returns the record in `written` that a successful response to `request` acknowledges, or null.
-/// Several records may commit the same offset. A coordinator commits its records in order, so the
-/// response proves only that the earliest unacknowledged one is committed.
+/// If several records contain the same offset, we choose the earliest record that is not
+/// acknowledged yet. A coordinator commits its records in order, so the response proves nothing
+/// about the later records.
 CommittedOffset* answered_by(const CommitRequest& request, std::vector<CommittedOffset>& written) {
     CommittedOffset* found = nullptr;
     for (auto it = written.rbegin(); it != written.rend(); ++it) {
@@ -93,7 +94,7 @@ void Commits::on(const model::OffsetCommitted& fact, const sim::Event& event) {
 
 void Commits::on(const model::CommittedOffsetRemoved& fact, const sim::Event& event) {
     OfPartition& commits = of(fact.group, fact.partition);
-    // Offsets that wait for the end of a transaction are removed, too.
+    // The removal also applies to offsets that are still waiting for the end of a transaction.
     const std::uint32_t group = groups_.of(fact.group);
     for (auto entry = pending_.lower_bound({group, INT64_MIN});
          entry != pending_.end() && entry->first.first == group; ++entry) {
@@ -107,14 +108,15 @@ void Commits::on(const model::CommittedOffsetRemoved& fact, const sim::Event& ev
     }
 }
 
-// --- In transactions.
+// --- Offsets that are committed in transactions.
 
 void Commits::on(const model::TransactionOffsetSent& fact, const sim::Event& event) {
     const std::uint32_t transaction = transactions_.find(event, fact.transaction);
     if (transaction == kNoNumber) return;
     OfPartition& commits = of(fact.group, fact.partition);
     in_transaction_[transaction].push_back({&commits, commits.requests.size()});
-    // The number is negative because the consumer's own commits are numbered from 1.
+    // Use the negated transaction number as `number`, so that it cannot collide with the consumer's
+    // own commits, which are numbered from 1.
     commits.requests.push_back({.reader = readers_.of(trace_.name(event.emitter->process)),
                                 .incarnation = event.emitter->incarnation.value(),
                                 .number = -fact.transaction,
@@ -153,10 +155,13 @@ void Commits::on(const model::OffsetPending& fact, const sim::Event& event) {
                     .written = event.id}});
 }
 
-/// Returns the latest request that has the producer id and the offset of the event.
+/// Returns the latest transactional commit request that has the same producer id and offset as
+/// `fact`.
 std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
                                                        const model::OffsetPending& fact) const {
-    constexpr std::size_t kMaxPendingCommits = 100;  // Requests of other members come in between.
+    // How far back we search. The request may not be the last one, because other group members also
+    // send requests.
+    constexpr std::size_t kMaxPendingCommits = 100;
     const std::size_t count = commits.requests.size();
     for (std::size_t i = count; i > 0 && count - i < kMaxPendingCommits; --i) {
         const CommitRequest& request = commits.requests[i - 1];
@@ -186,7 +191,8 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
                 fact.commit ? TransactionFate::kCommitted : TransactionFate::kAborted;
         }
         std::vector<CommittedOffset>& written = each.commits->written;
-        // The transaction's offset does not replace an offset that was committed after it.
+        // Discard the transaction's offset if another offset was written after it in the same
+        // coordinator epoch.
         const bool is_replaced =
             !written.empty() && written.back().coordinator_epoch == each.offset.coordinator_epoch &&
             written.back().written_at > each.offset.written_at;

@@ -23,7 +23,8 @@ namespace assize::checkers::state {
 /// when the transaction commits.
 class Commits {
 public:
-    /// Commits of one group and partition. Successive topics with the same name share them.
+    /// The commits of one group for one partition. If a topic is deleted and created again, the old
+    /// and the new partition share this object.
     struct OfPartition {
         std::vector<CommitRequest> requests = {};   // In the order in which they began.
         std::vector<CommittedOffset> written = {};  // In the order in which they were written.
@@ -33,9 +34,8 @@ public:
         const CommittedOffset* in_force_at(sim::EventId event) const;
         /// Returns the request that an offset was written for, or null if it is unknown.
         const CommitRequest* request_of(const CommittedOffset& offset) const;
-        /// Returns true if these three steps happened in this order. A consumer sent the request to
-        /// commit `offset`. The same consumer sent the request `other`. The coordinator wrote
-        /// `offset`.
+        /// Returns true if the consumer that sent the request to commit `offset` then sent the
+        /// request `other`, and did so before the coordinator wrote `offset`.
         bool is_overtaken(const CommittedOffset& offset, const CommitRequest* other) const;
     };
 
@@ -94,11 +94,13 @@ private:
         CommittedOffset offset;
     };
 
-    /// Returns true if a later coordinator of the group loaded a log without this record.
+    /// Returns true if a coordinator with an epoch above `coordinator_epoch` loaded a log that is
+    /// missing the group's record at the log offset `written_at`.
     bool is_truncated(std::string_view group, std::int32_t coordinator_epoch,
                       std::int64_t written_at) const;
-    /// Returns true if the record of `offset` is missing from the log that contains `marker`. The
-    /// sign for this is that the log has a record from an earlier epoch at the same position.
+    /// Returns true if the record that stores `offset` is missing from the log that contains
+    /// `marker`. We conclude this if the log has a record from an earlier epoch at the same
+    /// position.
     bool is_displaced(const CommittedOffset& offset,
                       const model::PendingOffsetsDecided& marker) const;
     OfPartition& of(std::string_view group, std::string_view partition);

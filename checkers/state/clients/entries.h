@@ -21,7 +21,8 @@ namespace assize::checkers::state {
 inline constexpr sim::EventId kNoEvent{0};
 inline constexpr std::int64_t kNoOffset = -1;
 
-/// Refers to a send by the number of its producer and its number among that producer's sends.
+/// Identifies one call of send(). `producer` is the index of the producer, and `number` is the
+/// index of the call among that producer's sends.
 struct SendRef {
     std::uint32_t producer = kNoNumber;
     std::uint32_t number = kNoNumber;
@@ -74,11 +75,12 @@ struct SentBatch {
     std::uint32_t partition;
     std::uint32_t crc;
     std::uint32_t records;
-    /// The index in Sends of the batch's first SendRun, if its sends are known.
+    /// The batch's sends are `run_count` ranges in Sends::runs_, starting at the index `first_run`.
+    /// Valid only if the sends are known.
     std::uint32_t first_run = 0;
     std::uint32_t run_count = 0;
     std::uint32_t attempts = 0;
-    std::uint32_t appends = 0;              // The number of times that a leader wrote it.
+    std::uint32_t appends = 0;              // The number of times that a leader wrote this batch.
     std::uint32_t last_append = kNoNumber;  // The index in Sends of the batch's latest append.
     std::uint32_t alike = kNoNumber;        // An older batch with the same partition and checksum.
     std::uint32_t retry_error = kNoNumber;  // The error of the first attempt that was retried.
@@ -166,7 +168,8 @@ struct Delivery {
 struct Processing {
     std::int64_t offset;
     sim::EventId event;
-    SendRef send;  // Unknown if no producer sent this value.
+    /// The send that produced the record. Unknown if no producer sent the record's value.
+    SendRef send;
 
     void operator&() const = delete;
 };
@@ -192,8 +195,8 @@ enum class ReadSpanEnd : std::uint8_t {
     kDied,      // The process crashed, or its host lost power.
 };
 
-/// The records that one reader received from one partition between two assignments. For a consumer
-/// in a group, the span lasts from the assignment of the partition to its revocation.
+/// The records that one reader received from one partition during one assignment of that partition.
+/// For a consumer in a group, the span ends when the partition is revoked.
 struct ReadSpan {
     std::uint32_t reader;
     std::uint32_t partition;
@@ -226,7 +229,8 @@ struct ReadSpan {
     sim::EventId over = kNoEvent;
     ReadSpanEnd end = ReadSpanEnd::kNone;
 
-    // The final check has read all of [final_from, final_end).
+    // The next three fields are set only if the span contains a final read, which is the read of
+    // all records at the end of the run. That read covered the offsets [final_from, final_end).
     sim::EventId final_read = kNoEvent;
     std::int64_t final_from = 0;
     std::int64_t final_end = 0;
@@ -275,7 +279,7 @@ struct CommittedOffset {
     sim::EventId acknowledged = kNoEvent;  // The event in which the consumer received the response.
     sim::EventId removed = kNoEvent;       // The event in which the offset expired or was deleted.
     model::OffsetRemoval removal = model::OffsetRemoval::kExpired;
-    /// The event in which a later coordinator loaded a log that is missing this record.
+    /// The event in which a later coordinator loaded a log from which this commit was missing.
     sim::EventId truncated = kNoEvent;
 
     /// Returns true if the record was truncated before `event` and was never acknowledged.

@@ -38,8 +38,8 @@ public:
     void on_event(const Events& event);
 
     Pace of_topic(std::string_view topic) const { return pace_in(topics_, topic); }
-    /// Returns the pace of a group member. The count restarts when the final check starts, but
-    /// `last` may still hold an earlier time.
+    /// Returns how fast a group member processed records. The count of records is reset to 0 when
+    /// the final check starts. `last` is not reset, so it can be a time before the final check.
     Pace of_member(std::string_view process) const { return pace_in(members_, process); }
 
 private:
@@ -53,7 +53,8 @@ private:
     const sim::Trace& trace_;
     ByName<Pace> topics_;
     ByName<Pace> members_;
-    ByName<ByName<std::int64_t>> next_;  // The first new offset, by group and partition.
+    /// For each group and partition, the offset after the highest processed record.
+    ByName<ByName<std::int64_t>> next_;
 };
 
 }  // namespace assize::checkers

@@ -7,9 +7,9 @@
 
 namespace assize::checkers::state {
 
-/// The origin that a pipeline writes into each output record, such as "orders-0@5/3/<fold>". The
-/// fold is a hash of all inputs with the same key so far. It also depends on the order of these
-/// inputs.
+/// Describes the inputs from which a pipeline computed an output record. The pipeline writes this
+/// into the record as "<partition>@<offset>/<count>/<fold>". The fold is a hash of all inputs with
+/// the same key so far, and it also depends on their order.
 struct Provenance {
     std::string_view partition;  // The partition of the input record.
     std::int64_t offset;

@@ -27,9 +27,10 @@ void ReadSpans::on(const model::RecordDelivered& fact, const sim::Event& event) 
     check(fact, *read_span, delivery);
 }
 
-/// Copies the reader's last position change into `read_span` from the span of a newer topic with
-/// the same name. After a loss of metadata, an older topic can reappear. The consumer keeps one
-/// position per partition name, so it reads the older topic at the newer topic's position.
+/// Handles a consumer that reads a topic that has reappeared after a loss of metadata. The consumer
+/// keeps one position per partition name, so it continues at the position that it had in the newer
+/// topic with the same name. We therefore copy the last position change from the newer topic into
+/// `read_span`.
 void ReadSpans::take_turn_of_later_topic(ReadSpan& read_span, std::string_view name) {
     const std::uint32_t latest = current(read_span.reader, partitions_.of(name));
     if (latest == kNoNumber || &all_[latest] == &read_span) return;
@@ -73,7 +74,8 @@ void ReadSpans::on(const model::PartitionAssigned& fact, const sim::Event& event
         read_span.before = before;
 }
 
-/// Ends the read span. The span remains current because its records may still be processed.
+/// Marks the consumer's reading of the partition (its ReadSpan) as ended. The span stays in
+/// `current_`, because the application may still process records that it has already received.
 void ReadSpans::on(const model::PartitionRevoked& fact, const sim::Event& event) {
     ReadSpan* read_span = read_span_of(event, partitions_.of(fact.partition));
     if (!read_span || read_span->over != kNoEvent) return;

@@ -9,9 +9,9 @@
 
 namespace assize::checkers {
 
-/// Calls visit(delivery, minimum offset, previous delivery) for each delivery of a read span. The
-/// minimum offset is the reader's position before the delivery. The previous delivery is empty at
-/// the start of the span and after the position was changed.
+/// Calls visit(delivery, at_least, before) for each record that was delivered in `read_span`.
+/// `at_least` is the reader's position before the delivery. `before` is the previous delivery, or
+/// std::nullopt at the start of the span and after a change of the position.
 template <class Visit>
 void for_each_delivery(const state::ReadSpan& read_span, Visit visit) {
     std::optional<state::Delivery> before;

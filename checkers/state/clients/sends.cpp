@@ -9,8 +9,8 @@
 namespace assize::checkers::state {
 namespace {
 
-/// Sends are numbered from 0 without large gaps. A much larger number cannot come from a simulated
-/// producer.
+/// We ignore a send or a batch whose number exceeds the known numbers by more than this limit. A
+/// simulated producer counts from 0 without large gaps, so it cannot have used such a number.
 constexpr std::uint32_t kLargestGap = 1u << 20;
 
 std::string label_of(std::string_view topic, std::int32_t partition) {
@@ -61,7 +61,8 @@ void Sends::on(const model::SendEnded& fact, const sim::Event& event) {
         send.ended = sim::EventId(event.id.value() + i);
         send.has_ended = true;
         send.told = fact.outcome;
-        // If several partitions had this name, the batch identifies the right partition.
+        // If a topic was recreated, the name does not identify the partition. We then choose the
+        // partition from the appends of the send's batch.
         const bool is_placed = partitions_.has_renewed() && send.batch != kNoNumber;
         if (!fact.partition.empty() && !send.partition_asked && !is_placed) {
             send.partition = partitions_.of(fact.partition);

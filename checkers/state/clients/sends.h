@@ -24,8 +24,9 @@ public:
           const Transactions& transactions)
         : trace_(trace), partitions_(partitions), words_(words), transactions_(transactions) {}
 
-    // The handlers for SendInvoked and SendEnded also accept a *run*, which is one sim::Event that
-    // stands for several consecutive events. is_run_of_sends() must be true for the run.
+    // The handlers for SendInvoked and SendEnded also accept a single sim::Event that stands for
+    // several consecutive events (a "run" of events). is_run_of_sends() must be true for that
+    // event.
 
     void on(const model::SendInvoked& fact, const sim::Event& event);
     void on(const model::SendEnded& fact, const sim::Event& event);
@@ -54,7 +55,8 @@ public:
         return producers_[producer].sends;
     }
     Send at(SendRef send) const { return of(send.producer)[send.number]; }
-    /// Calls visit(send) for all sends of all producers, including blank entries.
+    /// Calls visit(send) for all sends of all producers. This includes the blank entries for send
+    /// numbers that a producer did not use.
     template <class Visit>
     void for_each(Visit visit) const {
         for (std::uint32_t producer = 0; producer < producers(); ++producer) {
@@ -93,7 +95,9 @@ private:
     /// One incarnation of a producer. Batch numbers restart in each incarnation.
     struct Incarnation {
         std::uint32_t incarnation;
-        std::vector<std::uint32_t> batches = {};  // By batch number; kNoNumber if not sent.
+        /// Maps the producer's batch number to an index into `batches_`, or to kNoNumber if that
+        /// batch was not sent.
+        std::vector<std::uint32_t> batches = {};
     };
     /// A place at which a leader wrote a batch.
     struct Append {
@@ -102,8 +106,8 @@ private:
         std::int64_t base;
     };
     struct Producer {
-        /// The sends of all partitions. Sends to the same partition may be far apart in this
-        /// vector.
+        /// The producer's sends to all partitions. The sends to one partition may be far apart, so
+        /// the vector keeps 8 times the usual number of blocks unpacked.
         PackedVector<Send> sends = PackedVector<Send>(8);
         std::vector<Incarnation> incarnations = {};
     };

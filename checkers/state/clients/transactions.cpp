@@ -8,8 +8,8 @@ namespace assize::checkers::state {
 namespace {
 
 constexpr std::string_view kEndTxn = "EndTxn";
-/// Transactions are numbered from 1 without gaps. A much larger number cannot come from a simulated
-/// producer.
+/// We ignore a transaction whose number exceeds the known numbers by more than this limit. A
+/// simulated producer counts from 1 without gaps, so it cannot have used such a number.
 constexpr std::int64_t kLargestGapOfTransactions = 1 << 20;
 
 }  // namespace

@@ -20,7 +20,8 @@ namespace assize::checkers {
 /// `Record` must have the fields `written_at` (its offset in the log) and `coordinator_epoch`.
 template <class Record>
 struct CoordinatorRecords {
-    std::vector<Record> present = {};  // By offset.
+    /// The records that are in the latest coordinator's log, sorted by offset.
+    std::vector<Record> present = {};
     std::vector<Record> absent = {};
 
     /// Called when a coordinator writes a record. `is_replaced` is true if a newer coordinator has
@@ -28,7 +29,8 @@ struct CoordinatorRecords {
     void add(Record record, bool is_replaced) {
         (is_replaced ? absent : present).push_back(std::move(record));
     }
-    /// Called when a coordinator has loaded its log up to `end`. `log` is empty if it is unknown.
+    /// Called when a coordinator has loaded its log up to `end`. If the content of that log is
+    /// unknown, the caller passes an empty `log`.
     void on_loaded(const EpochRuns& log, std::int64_t end) {
         const auto sort_in = [&](Record& record, std::optional<std::int32_t> epoch_in_log) {
             const bool is_there =

@@ -26,7 +26,8 @@ public:
                                                  model::CoordinatorUnloaded, model::BecameLeader>>;
 
     struct State {
-        /// Kafka's name for the state. Empty if the broker no longer has the group.
+        /// Kafka's name for the group state, such as "Stable". The name is "" if the broker no
+        /// longer has the group.
         std::string name = {};
         std::string reason = {};
         std::int32_t coordinator_epoch = -1;

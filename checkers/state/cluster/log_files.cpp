@@ -95,7 +95,8 @@ std::string mark_text(const OffsetMark& mark) {
 
 }  // namespace
 
-/// Reads the rest of the active segment.
+/// Updates `tail_` with the batches that were appended to the active segment since the last call,
+/// and sets their byte positions.
 void LogFiles::catch_up() {
     if (tail_.segment != segments_.back()) {
         tail_ = {.segment = segments_.back(),

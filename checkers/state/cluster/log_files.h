@@ -8,13 +8,14 @@
 
 namespace assize::checkers {
 
-/// An entry of a segment's offset index. (TimeMark, below, is the equivalent for the time index.)
+/// An entry of a segment's offset index.
 struct OffsetMark {
     std::int64_t last_offset;
     std::int64_t position;
 
     bool operator==(const OffsetMark&) const = default;
 };
+/// An entry of a segment's time index.
 struct TimeMark {
     std::int64_t timestamp_ms;
     std::int64_t last_offset;
@@ -86,7 +87,8 @@ public:
         std::int64_t bytes = 0;
         std::int64_t largest_timestamp_ms = -1;
     };
-    /// Returns std::nullopt if some batches in the range are unknown.
+    /// Returns the total size and the largest timestamp of the batches in `range`. Returns
+    /// std::nullopt if some of these batches are unknown.
     std::optional<Sum> sum(const Range& range) const;
     /// Returns the segment that a search by timestamp uses. This is the first segment with a batch
     /// at or after `timestamp_ms`, even if all its records are below the log start offset. Returns

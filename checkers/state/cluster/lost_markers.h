@@ -16,7 +16,8 @@ struct LostEnds {
     bool operator==(const LostEnds&) const = default;
 };
 
-/// One entry for each written batch. Both flags are false if the batch is not in the final log.
+/// For each written batch, whether its transaction lost a commit marker or an abort marker. Both
+/// flags of an entry are false if the batch is not in the log at the end of the run.
 using LostMarkers = std::vector<LostEnds>;
 
 /// Requires: `written` must be ordered by time, and WrittenBatch::survives must be set.

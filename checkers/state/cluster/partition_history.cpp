@@ -13,7 +13,7 @@ const PartitionEvents::Append* PartitionEvents::append_of(
         const Append& append = *it;
         if (broker && append.broker != *broker) continue;
         if (append.begin <= offset && offset < append.end) return &append;
-        // Earlier appends of the same leader have lower offsets.
+        // Stop searching, because this broker's earlier appends have even lower offsets.
         if (broker && append.end <= offset) return nullptr;
     }
     return nullptr;
@@ -60,8 +60,8 @@ PartitionShadow* PartitionHistory::find_decided(const sim::Event& event,
     return nullptr;
 }
 
-/// Returns null for a deleted topic. Brokers that have not applied the deletion yet can still emit
-/// events for such a topic.
+/// Returns the event lists of the partition that `event` refers to. Returns null if the topic was
+/// deleted. That case occurs because a broker emits events until it has applied the deletion.
 PartitionEvents* PartitionHistory::events_for(const sim::Event& event, std::string_view topic_id) {
     const auto name = partition_of(event);
     return name && !deletion_of(topic_id) ? &named(*name).events : nullptr;
@@ -71,7 +71,8 @@ PartitionEvents* PartitionHistory::events_for(const sim::Event& event, std::stri
 
 void PartitionHistory::on_event(const Events& event) {
     using enum PartitionEvents::HowDropped;
-    // If `from` is empty, the dropped range extends to the last known log end offset.
+    // Records that a log was shortened from the end offset `from` to `to`. If `from` is
+    // std::nullopt, we use the last known log end offset.
     const auto drop = [&](const auto& fact, PartitionEvents::HowDropped how,
                           std::optional<std::int64_t> from, std::int64_t to, std::int64_t end) {
         PartitionEvents* events = events_for(event, fact.topic_id);

@@ -22,10 +22,10 @@ inline std::vector<std::int32_t> numbers_of_brokers(const std::vector<model::Bro
     return numbers;
 }
 
-/// The events of a partition, which is identified only by its name, as clients identify it. The
-/// lists start again when the topic is deleted. After a loss of metadata, a new topic can replace
-/// an old topic without a deletion. The lists then continue, and each new empty log is recorded as
-/// a Drop of the old records.
+/// The events of a partition. As in a client, the partition is identified only by its name. The
+/// lists are cleared when the topic is deleted. They are not cleared if a new topic replaces the
+/// old topic without a deletion, which can happen after a loss of metadata. In that case, each new
+/// empty log is recorded as a truncation (Drop) of the old records.
 ///
 /// Each list is ordered by time.
 struct PartitionEvents {
@@ -38,7 +38,8 @@ struct PartitionEvents {
         sim::EventId event;
     };
     enum class HowDropped : std::uint8_t { kTruncated, kNotRecovered, kRestarted };
-    /// A truncation of a replica's log, which lost the records in [to, from).
+    /// A truncation of a replica's log. The log end offset moved down from `from` to the lower
+    /// offset `to`, and the records between these offsets were lost.
     struct Drop {
         HowDropped how;
         model::BrokerId broker;
@@ -94,14 +95,14 @@ public:
 
     void on_event(const Events& event);
 
-    // The next three functions add the partition if it is not known yet. An empty topic id stands
-    // for the latest topic with the given name.
+    // The next three functions add the partition if it is not known yet. If `topic_id` is "", they
+    // use the latest topic with the partition's name.
 
     /// Returns the partition whose records or leader epoch the event refers to. Returns null if the
     /// event refers to no partition.
     PartitionShadow* find(const sim::Event& event, std::string_view topic_id);
-    /// Returns the partition that a controller's decision refers to. The subjects of such an event
-    /// are metadata records and a leader epoch.
+    /// Like find(), but for an event in which a controller made a decision. Such an event is about
+    /// metadata records and a leader epoch, so we take the partition from the leader epoch.
     PartitionShadow* find_decided(const sim::Event& event, std::string_view topic_id);
     /// Returns the partition with a label such as "orders-0", even if no event has mentioned it.
     PartitionShadow& find_by_label(const std::string& label, std::string_view topic_id) {
@@ -112,7 +113,8 @@ public:
     const PartitionShadow* known(std::string_view label, std::string_view topic_id) const;
     /// Returns all partitions that have had this label, oldest first.
     std::span<const std::unique_ptr<PartitionShadow>> with_label(std::string_view label) const;
-    /// Returns the records that a broker now has in a partition. Empty if the log is unknown.
+    /// Returns the records that a broker now has in a partition. Returns an empty log if the
+    /// broker's log is unknown.
     const EpochRuns& log_of(std::string_view label, model::BrokerId broker) const;
     /// Returns the records that the leader of an epoch has now.
     const EpochRuns& log_of_leader(std::string_view label, model::LeaderEpoch epoch) const;
@@ -125,7 +127,7 @@ public:
     /// Returns the last deletion of each topic name that was ever deleted.
     const Deletions& deleted_topics() const { return deletions_by_name_; }
 
-    /// Visits the partitions that were the subject of an event.
+    /// Calls visit(partition) for each partition whose name an event has mentioned.
     template <class Visit>
     void for_each(Visit visit) {
         for (const Named* each : by_name_) {
@@ -152,12 +154,13 @@ private:
     void on(const model::TopicDeleted& fact, sim::EventId event);
 
     const sim::Trace& trace_;
-    EpochRuns unknown_;  // Always empty.
+    EpochRuns unknown_;  // The empty log that queries return if a log is unknown.
     std::size_t count_ = 0;
     /// The key is a string because a label may have no NameId. Creating a NameId here would change
     /// the hash of the trace.
     std::map<std::string, Named, std::less<>> by_label_;
-    std::vector<Named*> by_name_;  // By NameId; null until an event has that subject.
+    /// Indexed by NameId. An entry is null until an event mentions the partition's name.
+    std::vector<Named*> by_name_;
     Deletions deletions_by_id_;
     Deletions deletions_by_name_;
 };

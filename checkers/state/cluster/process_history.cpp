@@ -151,7 +151,8 @@ void ProcessHistory::on_host(const Events& event, Entry& process) {
         if (fault->effect == "rots_bit" && is_needed_to_start(fault->path))
             process.corrupt_files.insert(fault->path);
         process.note_fault();
-        // Slow, stuck or failing operations change no bytes.
+        // Only a sync that had no effect counts as a disk error here. Slow, stuck or failing
+        // operations do not count, because they change no bytes.
         if (fault->effect == "lies") mark(&Node::disk_erred_at);
     } else {
         if (event.as<sim::BytesCorrupted>()) process.note_fault();

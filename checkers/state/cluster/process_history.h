@@ -40,13 +40,14 @@ public:
                            sim::ConnectionOpened, sim::ConnectionRefused, model::BrokerStateChanged,
                            model::NodeFailed, model::BrokerRegistrationAccepted>>;
 
-    /// A broker, a controller or a ZooKeeper server. Each `..._at` field holds the last event of
-    /// its kind. Events are recorded only after it is known which process runs the node.
+    /// A broker, a controller or a ZooKeeper server. Each field whose name ends in `_at` holds the
+    /// last event of its kind. An event is not recorded if it happens before we know which process
+    /// runs the node.
     struct Node {
         std::optional<sim::ProcessId> process;
         std::optional<sim::HostId> host;
         std::optional<sim::EventId> died_at;
-        /// Set even if the node was not running at the time.
+        /// The last power loss of the node's host, even if the node was not running at the time.
         std::optional<sim::EventId> lost_power_at;
         std::optional<sim::EventId> wiped_at;
         /// The last bit rot, misdirected write, or sync that failed or had no effect.
@@ -58,7 +59,8 @@ public:
         sim::EventId event;
     };
     struct Process {
-        std::optional<sim::ProcessId> id;  // `id` and `host` are empty if the process never ran.
+        /// `id` and `host` are std::nullopt if the process never ran.
+        std::optional<sim::ProcessId> id;
         std::optional<sim::HostId> host;
         bool alive = false;
         bool paused = false;
@@ -70,7 +72,7 @@ public:
         /// The first failure of the latest incarnation, such as "disk full".
         std::string failure;
 
-        /// One event for each connection that the process opened.
+        /// The events at which the process opened a connection.
         std::vector<sim::EventId> connected_at;
         /// For each host, the last event in which the host refused a connection from this process.
         std::map<sim::HostId, sim::EventId, std::less<>> refused_by;
@@ -81,8 +83,9 @@ public:
         std::optional<sim::EventId> wiped_at;
         /// True if the disk reported success for syncs that had no effect.
         bool has_false_syncs = false;
-        bool has_lost_synced_data = false;  // True if the host lost power after such a sync.
-        /// The corrupt files that Kafka cannot repair. A wipe of the disk clears this set.
+        /// True if the host lost power after a sync that had no effect.
+        bool has_lost_synced_data = false;
+        /// The corrupt files that Kafka cannot repair. The set is cleared when the disk is wiped.
         std::set<std::string> corrupt_files;
         /// The sum of the absolute sizes of all clock jumps.
         sim::Duration clock_jumps = sim::Duration::zero();
@@ -116,7 +119,8 @@ public:
 
     /// Returns a broker or a controller. For an unknown id, returns an empty Node.
     const Node& node(model::BrokerId id) const;
-    /// Returns a ZooKeeper server. Servers and brokers may have equal ids.
+    /// Returns the ZooKeeper server with this id. The ids of ZooKeeper servers are independent of
+    /// broker ids.
     const Node& zookeeper(std::int32_t id) const;
     /// Returns the brokers and controllers whose disks were wiped by `event`.
     std::vector<model::BrokerId> wiped_by(sim::EventId event) const;
@@ -135,8 +139,10 @@ private:
         Node* node = nullptr;
         std::optional<model::BrokerId> broker;
         bool has_served = false;  // The broker of the latest incarnation has been running.
-        bool has_fault = false;   // The latest incarnation has failed, or a fault hit its disk.
-        bool was_clean = false;   // True if the last shutdown was clean.
+        /// True if the process has failed, or a fault has hit its disk, since the process last
+        /// started.
+        bool has_fault = false;
+        bool was_clean = false;  // True if the last shutdown was clean.
 
         void note_fault() {
             has_fault = true;
@@ -152,7 +158,8 @@ private:
 
     const sim::Trace& trace_;
     std::map<std::string, Entry, std::less<>> by_name_;
-    std::vector<Entry*> by_id_;  // Null until the process has an event.
+    /// Indexed by process id. An entry is null until an event mentions the process.
+    std::vector<Entry*> by_id_;
     std::map<model::BrokerId, Node> nodes_;
     std::map<std::int32_t, Node> zookeepers_;
     std::map<model::BrokerId, sim::EventId> unclean_registrations_;

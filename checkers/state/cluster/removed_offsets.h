@@ -9,16 +9,17 @@
 namespace assize::checkers {
 
 /// The offsets of a partition that some replica no longer has. Either the replica deleted the
-/// records, or compaction removed them before the replica could copy them. If this replica becomes
-/// the leader, it does not know the epochs of these offsets. Its followers may therefore keep
-/// uncommitted records there, so the checkers do not compare logs at these offsets.
+/// records, or compaction removed them before the replica could copy them. The checkers do not
+/// compare logs at these offsets, because the logs may legitimately differ. If that replica becomes
+/// the leader, it does not know the epochs of these offsets, so its followers may keep uncommitted
+/// records at them.
 /// Invariant: The ranges are half-open, are not empty, and neither overlap nor touch.
 /// Source: docs/caveats.md.
 class RemovedOffsets {
 public:
     void add(std::int64_t begin, std::int64_t end);
-    /// Forgets the offsets at or above `end`, because a leader reuses offsets after records are
-    /// lost.
+    /// Stops treating the offsets at or above `end` as removed. This is needed because a leader
+    /// reuses offsets after records are lost.
     void cut_end(std::int64_t end);
 
     /// Returns the first offset at or above `offset` that is not removed.

@@ -57,39 +57,41 @@ struct ReplicaShadow {
     std::int64_t log_start = 0;
     std::int64_t end = 0;
     std::int64_t high_watermark = 0;
-    /// The high watermark before a new leader lowered it. The log cleaner may have started while
-    /// the higher value was valid.
+    /// The replica's high watermark before a new leader lowered it. We accept compaction up to this
+    /// offset, because the log cleaner may have started while the higher value was valid.
     std::int64_t lowered_from = 0;
     std::int64_t recovery_point = 0;
     std::vector<Gap> gaps;  // Sorted by start offset.
     /// The log as it was before a truncation that is not durable yet. A restart may restore the
-    /// truncated records. An empty `runs` does not rule this out, because `runs` omits the records
-    /// below the log start offset.
+    /// truncated records. This is possible even if `runs` has no entries, because `runs` omits the
+    /// records below the log start offset.
     struct BeforeCut {
         EpochRuns runs;
         std::int64_t end;
         std::vector<Gap> gaps;
     };
     std::optional<BeforeCut> before_cut;
-    /// True if all records were deleted but the deletion is not durable yet. In this state, a
-    /// restart may find any log end offset.
+    /// True if the log was reset to an empty log, and the reset is not durable yet. If the broker
+    /// restarts in this state, it may find any log end offset.
     bool is_restarting = false;
-    std::vector<std::int64_t> segments;  // Base offsets; empty if unknown.
-    std::int64_t cleaned_end = 0;        // The end of the compacted part.
+    /// The base offsets of the segments. The list is empty if the segments are unknown.
+    std::vector<std::int64_t> segments;
+    std::int64_t cleaned_end = 0;  // The end of the compacted part.
     std::map<std::int32_t, std::int64_t> epoch_starts;
     sim::EventId appended_at{0};
     sim::EventId loaded_at{0};
     sim::EventId lost_at{0};  // The restart after which the log was shorter than before.
-    /// True if the log was truncated without comparing epochs. The remaining records may then
-    /// differ from the leader's log.
+    /// True if the follower truncated its log only because the leader's log was shorter, without
+    /// comparing leader epochs. The remaining records may then differ from the leader's log.
     bool cut_by_length = false;
 
-    /// Moves the records between the old and the new log start to `deleted`, or back to `runs`.
+    /// Sets the log start offset. If the offset increases, the records below it move from `runs` to
+    /// `deleted`. If it decreases, records move back from `deleted` to `runs`.
     void move_log_start(std::int64_t to);
     /// Returns the log end offset after a restart that finds only the records below `limit`.
     std::int64_t end_of_records_below(std::int64_t limit) const;
-    /// Returns the epoch of the last record, if any. `runs` also lists records that a follower
-    /// never received because they are in `removed`. This function ignores those records.
+    /// Returns the leader epoch of the last record, if any. Records at the offsets in `removed` are
+    /// ignored, because `runs` lists them even if this follower never received them.
     std::optional<std::int32_t> last_epoch(const RemovedOffsets& removed) const;
 };
 
@@ -101,10 +103,11 @@ struct Leadership {
     sim::EventId event;
 };
 
-/// The checkers' copy of one partition and its replicas. A topic that is recreated with the same
-/// name has new partitions.
+/// The state of one partition and its replicas, as the checkers reconstruct it from the trace. If a
+/// topic is deleted and created again, its partitions get new PartitionShadow objects.
 struct PartitionShadow {
-    std::size_t number;    // Counted from 0.
+    /// Identifies the partition among all partitions of the run, starting at 0.
+    std::size_t number;
     std::string topic_id;  // Empty if unknown.
     std::string label;     // The name, such as "orders-0".
     std::map<std::int32_t, ReplicaShadow> replicas = {};
@@ -113,9 +116,10 @@ struct PartitionShadow {
     /// may be missing or may have fewer records than the leader wrote.
     std::int64_t cleaned_end = 0;
     RemovedOffsets removed = {};
-    std::map<std::int32_t, std::int32_t> leaders = {};  // By epoch.
-    std::vector<Leadership> leaderships = {};           // Ordered by time.
-    std::optional<Leadership> latest = {};              // The last leadership in the highest epoch.
+    /// Maps each leader epoch to the broker id of its leader.
+    std::map<std::int32_t, std::int32_t> leaders = {};
+    std::vector<Leadership> leaderships = {};  // Ordered by time.
+    std::optional<Leadership> latest = {};     // The last leadership in the highest epoch.
 
     /// Finds a replica that has compacted [begin, end), and returns its `runs`, which still list
     /// the records that compaction removed. Returns null if no replica has compacted this range.

@@ -71,7 +71,8 @@ void Logs::on(const model::LogCreated& fact, Partition& partition, const sim::Ev
 void Logs::on(const model::LogLoaded& fact, Partition& partition, const sim::Event& event) {
     partition.loads.push_back({fact.broker, event.id});
     Replica& replica = partition.replicas[fact.broker];
-    // A power loss may undo a truncation that was not flushed.
+    // Restore the truncated batches that are in the loaded log again. A power loss can undo a
+    // truncation that was not flushed.
     while (!replica.cut.empty() && written_[replica.cut.back()].end() <= fact.log_end) {
         replica.held.push_back(replica.cut.back());
         replica.cut.pop_back();
@@ -145,7 +146,8 @@ void Logs::on(const model::LogStartMoved& fact, Partition& partition, const sim:
     replica.log_start = std::max(replica.log_start, fact.to);
     if (fact.reason == model::LogStartReason::kLeader) replace_deleted(partition, replica);
     if (fact.to <= partition.deleted_below()) return;
-    // A follower adopts the deletions of its leader.
+    // Record what caused the deletion. A follower only adopts the deletions of its leader, so any
+    // cause other than retention is a DeleteRecords request.
     const bool is_retention = fact.reason == model::LogStartReason::kRetention;
     const DeletedBy by = is_retention ? replica.retention : DeletedBy::kDeleteRecords;
     partition.deletions.push_back({.below = fact.to, .event = event.id, .by = by});
@@ -179,7 +181,8 @@ void Logs::on(const model::HighWatermarkMoved& fact, const sim::Event& event) {
 }
 
 void Logs::on(const model::BecameLeader& fact, Partition& partition, const sim::Event&) {
-    // After a loss of metadata, the last leader may lead again in an earlier epoch.
+    // Compare only the broker id and not the leader epoch. After a loss of metadata, the last
+    // leader may lead again in an earlier epoch.
     if (partition.leader() == fact.broker.value())
         partition.replicas[fact.broker.value()].has_led = true;
 }
@@ -299,7 +302,9 @@ Logs::Partition* Logs::partition_of(const sim::Event& event, std::string_view to
 }
 
 std::uint32_t Logs::add(const PartitionShadow& added) {
-    // The name may already have a number because clients used it before the first log was created.
+    // The partition's name may already have a number in `partitions_`, because clients can use the
+    // name before the first log is created. We assign a new number only if an earlier partition has
+    // this number.
     const std::uint32_t before = partitions_.of(added.label);
     const std::uint32_t number = partition(before).history ? partitions_.renew(before) : before;
     Partition& made = partition(number);
@@ -307,7 +312,8 @@ std::uint32_t Logs::add(const PartitionShadow& added) {
     made.history = &added;
     if (number == before) return number;
     made.before = before;
-    // A broker that has not applied the deletion yet may still create a log.
+    // The topic may already be deleted, because a broker can create a log before it has applied the
+    // deletion.
     if (const auto deleted = history_.partitions.deletion_of(added.topic_id))
         made.deletions.push_back({kEverything, *deleted, DeletedBy::kTopicDeletion});
     return number;
@@ -347,7 +353,8 @@ std::uint32_t Logs::write(Partition& partition, const model::BatchAppended& fact
         batch.sent = sends_.note_append(batch.partition, batch.base, sent_crc, batch.count);
     }
     auto& epoch = partition.by_epoch[fact.leader_epoch];
-    // A leader that lost the end of its log may write the same offsets again in the same epoch.
+    // Drop the entries that this batch overwrites. A leader that lost the end of its log may write
+    // the same offsets again in the same epoch.
     while (!epoch.empty() && written_[epoch.back()].end() > fact.base) epoch.pop_back();
     epoch.push_back(number);
     return number;
@@ -369,9 +376,9 @@ std::uint32_t Logs::original_of(const Partition& partition,
     return same ? *found : kNoNumber;
 }
 
-/// Adds the batches that a follower skips because the leader has deleted or compacted them. These
-/// batches and their transactions count as part of the follower's history, as they do for the
-/// replicas that once stored them.
+/// Adds to `replica.held` the batches that a follower never fetches because the leader has deleted
+/// or compacted them. We treat these batches and their transactions as if the follower had once
+/// stored them, like the other replicas.
 void Logs::inherit_removed(const Partition& partition, Replica& replica, std::int64_t below) const {
     const std::int64_t from = replica.held.empty() ? 0 : written_[replica.held.back()].end();
     below = std::min(below, std::max(partition.cleaned_end, partition.deleted_below()));
@@ -386,9 +393,9 @@ void Logs::inherit_removed(const Partition& partition, Replica& replica, std::in
     }
 }
 
-/// Replaces a follower's history below the log start offset with the leader's history. The follower
-/// does not truncate diverging batches in this range, because the leader no longer knows their
-/// epochs. No client can read these batches.
+/// Replaces the batches that we track for a follower below its log start offset with the leader's
+/// batches. The follower does not truncate diverging batches in this range, because the leader no
+/// longer knows their epochs. The divergence is harmless, because no client can read these batches.
 void Logs::replace_deleted(const Partition& partition, Replica& replica) const {
     const Replica* leader = partition.log_of_leader();
     if (!leader) return;

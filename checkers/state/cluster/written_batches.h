@@ -17,9 +17,9 @@
 
 namespace assize::checkers::state {
 
-/// The batches that leaders wrote, and the replicas that still have them. Internal topics, whose
-/// names begin with "__", are left out. If a topic is deleted and created again, its partitions get
-/// new numbers.
+/// Tracks the batches that leaders wrote, and the replicas that still have them. Internal topics,
+/// whose names begin with "__", are not tracked. If a topic is deleted and created again, its
+/// partitions are tracked as new partitions.
 class Logs {
 public:
     /// The retention limit or the request that caused a deletion of records.
@@ -49,7 +49,8 @@ public:
         std::int32_t broker;
         sim::EventId event;
     };
-    /// A follower copied the offsets [begin, end) after some replica had compacted them.
+    /// Records that a follower replicated the offsets [begin, end) after some replica had compacted
+    /// them.
     struct LateCopy {
         std::int32_t broker;
         std::int64_t begin;
@@ -83,8 +84,9 @@ public:
         std::map<std::int32_t, Replica> replicas = {};
         /// The batches of each leader epoch, sorted by offset.
         std::map<std::int32_t, std::vector<std::uint32_t>> by_epoch = {};
-        std::vector<Deletion> deletions = {};      // Sorted by increasing `below`.
-        const PartitionShadow* history = nullptr;  // Null until a log has an event.
+        std::vector<Deletion> deletions = {};  // Sorted by increasing `below`.
+        /// Null until a broker emits an event about a log of this partition.
+        const PartitionShadow* history = nullptr;
         /// The partition that had this name before the topic was recreated.
         std::uint32_t before = kNoNumber;
         std::vector<Expiry> expired = {};
@@ -111,7 +113,8 @@ public:
         /// Returns the first leadership after `epoch` whose leader was missing `offset` when it was
         /// elected. Returns null if there is no such leadership.
         const Leadership* election_without(std::int64_t offset, std::int32_t epoch) const;
-        /// Returns true if a replica forgot the producer between two events.
+        /// Returns true if a replica expired the producer's state (producer.id.expiration.ms)
+        /// between the events `from` and `to`.
         bool has_expired(std::int64_t producer_id, sim::EventId from, sim::EventId to) const;
         /// Returns the deletion that removed `offset`, or null if no such deletion is known.
         const Deletion* deletion_of(std::int64_t offset) const;
@@ -152,16 +155,16 @@ public:
     void assume_deleted(std::uint32_t number, sim::EventId event);
 
     const std::vector<WrittenBatch>& written() const { return written_; }
-    /// Returns true if the batch `older` was missing from a leader's log at that leader's election.
-    /// The leader in question is the one that wrote `batch`.
+    /// Returns true if the leader that wrote `batch` did not have the batch `older` when it was
+    /// elected.
     bool was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const;
     /// Requires: close() must have been called.
     TransactionFate fate_of(const WrittenBatch& batch) const;
     /// Returns the partitions, indexed by their numbers in Names. The vector may be shorter than
     /// the table of names.
     const std::vector<Partition>& partitions() const { return all_; }
-    /// Returns an empty partition if `number` is kNoNumber or the partition's logs have had no
-    /// event.
+    /// Returns the partition with this number. Returns a default-constructed Partition if `number`
+    /// is kNoNumber or no broker has emitted an event about the partition's logs.
     const Partition& at(std::uint32_t number) const;
 
     /// Returns true if a replica had compacted its log beyond an offset before an event.
@@ -181,7 +184,8 @@ private:
     void on(const model::BecameLeader& fact, Partition& partition, const sim::Event& event);
     Partition* partition_of(const sim::Event& event, std::string_view topic_id);
     Partition& partition(std::uint32_t number);
-    /// Returns the number for the logs of a partition that has had no event yet.
+    /// Starts to track a partition at the first event about its logs. Returns the partition's index
+    /// in `all_`.
     std::uint32_t add(const PartitionShadow& added);
     std::uint32_t number_of(const Partition& partition) const {
         return static_cast<std::uint32_t>(&partition - all_.data());
@@ -200,8 +204,9 @@ private:
     Sends& sends_;
     static constexpr std::uint32_t kInternal = kNoNumber - 1;
 
-    std::vector<std::uint32_t>
-        numbers_;  // By PartitionShadow::number: a partition, kInternal, or kNoNumber.
+    /// Maps PartitionShadow::number to an index into `all_`. The value is kInternal for an internal
+    /// topic, and kNoNumber if the partition is not tracked yet.
+    std::vector<std::uint32_t> numbers_;
     std::vector<Partition> all_;
     std::vector<WrittenBatch> written_;
 };

@@ -1,7 +1,7 @@
 #pragma once
 
-// The rules for a run with real nodes, in which events inside the nodes cannot be observed. See
-// RunConfig::sees_nodes.
+// Limits what a run checks if its nodes are real Kafka processes. Assize cannot observe the events
+// inside such nodes. See RunConfig::sees_nodes.
 // Source: docs/kafka/invariants.md#without-the-facts-of-nodes.
 
 #include <vector>
@@ -18,35 +18,37 @@ namespace assize::checkers {
 /// topics and the controller.
 bool is_inside_node(const sim::Event& event, const RunState& run);
 
-/// Decides which violations and expectations count when only clients can be observed.
+/// Decides which violations and which of the scenario's expected results can be checked when only
+/// the clients can be observed.
 /// Requires: The arguments must outlive this object.
 class WithoutNodes {
 public:
     WithoutNodes(const RunState& run, const Contract& contract, const Attribution& attribution)
         : run_(run), contract_(contract), attribution_(attribution) {}
 
-    /// Removes the violations that the clients' events cannot prove. If the guarantee needs events
-    /// from inside the nodes, all its violations are removed. Otherwise, only the violations about
-    /// records of a deleted topic are removed.
+    /// Removes the violations that the clients' events cannot prove. If checking the guarantee
+    /// needs events from inside the nodes, all violations in `findings` are removed. For any other
+    /// guarantee except liveness, the violations in deleted topics are removed.
     void discard_unfounded(Findings& findings) const;
 
-    /// Returns the expectations that can be decided from the clients' events. A scenario may expect
-    /// a caveat that only the nodes' events would show. The effects of that caveat then appear as
-    /// violations without a known cause. In that case, we expect these violations instead of the
-    /// caveat.
+    /// Returns the scenario's expected results that can be checked with the clients' events alone.
+    /// A scenario may expect a caveat (a known cause of violations) that only the nodes' events
+    /// would reveal. The clients then see only the violations, but not their cause. The result
+    /// therefore expects these violations instead of the caveat.
     /// Requires: Attribution::observe() must have been called.
     std::vector<Expectation> decidable(const std::vector<Expectation>& expectations,
                                        const std::vector<Findings>& all);
 
-    /// Moves the guarantees that need events from inside the nodes to Verdict::not_checked, and
-    /// lists the open questions in Verdict::missing_checks. The run becomes undecided if only the
-    /// nodes could show the expected violations, or if a topic was deleted and created again.
+    /// Records in the verdict what could not be checked. Guarantees that need events from inside
+    /// the nodes move to Verdict::not_checked, and other gaps are listed in
+    /// Verdict::missing_checks. The run becomes undecided if the expected violations are visible
+    /// only inside the nodes, or if a topic was deleted and created again.
     /// Requires: decidable() must have been called.
     void complete(Verdict& verdict);
 
 private:
-    /// Returns the anomalies of the violations that break a promised guarantee and have no known
-    /// cause.
+    /// Returns the kinds of violations (anomalies) in `findings` that have no known cause. A
+    /// violation counts only if Kafka promises the guarantee with the run's configuration.
     Anomalies unexplained_in(const Findings& findings) const;
 
     const RunState& run_;

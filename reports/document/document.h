@@ -60,7 +60,8 @@ public:
     };
 
     /// Creates a document that starts with the result line "LABEL: sentence". The label or the
-    /// sentence may be empty. The colon is omitted if the label ends in BUT.
+    /// sentence may be empty. A label such as "NO DATA LOST, BUT", which ends in "BUT", gets no
+    /// colon.
     Document(Tone tone, std::string label, std::string sentence);
 
     /// Starts a section. A section without blocks is not written.

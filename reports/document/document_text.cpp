@@ -13,7 +13,8 @@ namespace assize::reports {
 namespace {
 
 constexpr std::size_t kPageColumns = 100;
-/// If fewer columns are left for the last cell of a row, the cell starts on a new line.
+/// The minimum width for wrapping the last cell of a table row. If the cell does not fit, and the
+/// line has less room than this, the cell starts on a new line.
 constexpr std::size_t kColumnsOfLastCell = 24;
 
 /// Writes the blocks of one section. Colour codes are added after a line has been laid out, so they
@@ -144,9 +145,9 @@ private:
         text_ += line.erase(line.find_last_not_of(' ') + 1) + '\n';
     }
 
-    /// Returns true if a code block starts on the same line as its label. A command always starts
-    /// there, even if it has several lines. Below the label, each line would be indented, and the
-    /// added spaces would change the command's quoted arguments.
+    /// Returns true if a code block starts on the same line as its label. An `assize` command
+    /// always does so, even if it has several lines. If the command started below the label, its
+    /// lines would be indented, and the added spaces would change its quoted arguments.
     static bool follows_label(const Document::Block& block) {
         return block.text.starts_with("assize ") || block.text.find('\n') == std::string::npos;
     }

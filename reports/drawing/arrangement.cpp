@@ -59,8 +59,8 @@ std::string label_of(const Timeline::Arrow& arrow, std::int64_t count) {
 // example, lane 1 is at position 2, and position 3 is between lanes 1 and 2.
 class Slots {
 public:
-    // Reserves the positions [from, to] in the first slot that has room, starting the search at
-    // slot `first`. Returns that slot.
+    // Reserves the horizontal positions from `from` to `to`, inclusive, in the first slot that has
+    // room. The search starts at slot number `first`. Returns the number of the chosen slot.
     std::int32_t place(std::int32_t first, std::size_t from, std::size_t to) {
         for (std::int32_t slot = first;; ++slot) {
             const bool taken = std::ranges::any_of(taken_, [&](const Taken& each) {
@@ -103,7 +103,8 @@ Arrangement::Arrangement(const Timeline& timeline) : timeline_(timeline) {
     for (std::size_t row = 0; row < timeline.rows.size(); ++row) {
         place_row(rest_of(captions_, caption, row), rest_of(flags_, flag, row), level[row]);
     }
-    // A slanted arrow must touch its lanes below the captions, so it needs one more slot.
+    // A slanted arrow must start and end below the captions of a row. So we ensure that both of its
+    // rows have at least one slot (a line within the row) below the captions.
     for (const Wire& wire : wires_) {
         if (wire.slot) continue;
         for (const std::size_t row : {wire.arrow->from_row, wire.arrow->to_row}) {
@@ -112,7 +113,8 @@ Arrangement::Arrangement(const Timeline& timeline) : timeline_(timeline) {
     }
 }
 
-// Creates a flag or a caption for each mark, except for marks at the ends of an arrow.
+// Creates a label for each mark of the timeline. The label is a flag on the mark's lane, or a
+// caption across all lanes. A mark for a message gets no label if an arrow shows the message.
 void Arrangement::take_marks() {
     std::set<std::uint64_t> ends;
     for (const Timeline::Arrow& arrow : timeline_.arrows) {

@@ -12,9 +12,9 @@
 
 namespace assize::reports {
 
-/// Decides the vertical order of a picture's labels and arrows, before they get coordinates. Each
-/// row is divided into slots, which are stacked vertically. Elements that would overlap are put
-/// into different slots.
+/// Decides the vertical order of a timeline picture's labels and arrows, before they get
+/// coordinates. Each row consists of one or more horizontal strips, which are called slots.
+/// Elements that would overlap are put into different slots.
 /// Requires: the timeline outlives this object.
 class Arrangement {
 public:
@@ -28,8 +28,8 @@ public:
         std::int32_t slot;
     };
 
-    /// One drawn arrow, which can represent several identical messages. A horizontal ("level")
-    /// arrow starts and ends in the same row, and occupies a slot. All other arrows are slanted.
+    /// One drawn arrow, which can represent several identical messages. An arrow that starts and
+    /// ends in the same row is horizontal (the code says "level"). All other arrows are slanted.
     struct Wire {
         const Timeline::Arrow* arrow;
         std::int64_t count;
@@ -53,11 +53,11 @@ public:
     std::int32_t slots(std::size_t row) const { return slots_[row]; }
 
     std::span<const Flag> flags_of(std::size_t row, std::size_t lane) const;
-    /// Returns the slot in which slanted arrows touch the lane in this row. If the lane has a flag
-    /// in the row, this is the flag's slot.
+    /// Returns the slot (a horizontal strip of the row) in which slanted arrows touch the lane. If
+    /// the lane has a label in this row, the arrows touch the lane in the label's slot.
     std::int32_t slot_of(std::size_t row, std::size_t lane) const;
-    /// Returns the width that this slot occupies on each side of the lane. If the slot has a flag,
-    /// this is half of the flag's width.
+    /// Returns how far the drawing in this slot extends to the left and to the right of the lane's
+    /// centre. If the slot has a label on this lane, the distance is half of the label's width.
     std::int32_t reach(std::size_t row, std::size_t lane, std::int32_t slot) const;
 
 private:
@@ -71,7 +71,8 @@ private:
     std::vector<Flag> flags_;
     std::vector<Wire> wires_;
     std::vector<std::int32_t> slots_;  // The number of slots in each row. It is at least 1.
-    /// The number of caption slots in each row. Captions use the first slots of a row.
+    /// For each row, the number of slots at the top of the row that hold captions. A caption is a
+    /// label across all lanes.
     std::vector<std::int32_t> captions_of_;
 };
 

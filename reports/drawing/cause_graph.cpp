@@ -30,8 +30,8 @@ bool is_fault_event(const Describer& describer, std::size_t index) {
            words->mark >= Timeline::MarkKind::kCrash && words->mark <= Timeline::MarkKind::kRepair;
 }
 
-// Returns true if the event reports what the network did to a frame while it was being sent. Such
-// an event comes just before the frame's MessageSent event.
+// Returns true if the event reports what the network did to a message at the moment of sending. In
+// the trace, such an event comes just before the message's MessageSent event.
 bool is_within_send(const EventLog& log, std::size_t index) {
     return log[index].message && index + 1 < log.size() &&
            log[index + 1].message == log[index].message && log.is<model::MessageSent>(index + 1);
@@ -40,7 +40,8 @@ bool is_within_send(const EventLog& log, std::size_t index) {
 // Returns the direct happens-before edges among the first `size` events.
 HappensBefore happens_before(const EventLog& log, const Describer& describer, std::size_t size) {
     HappensBefore edges;
-    // The index of the latest event for each process, rule, fault and connection.
+    // The index of the latest event about each process, fault, connection and network rule. The key
+    // is a name and an id, such as ("connection", 7).
     std::map<std::pair<std::string, std::int64_t>, std::size_t> last;
     std::multimap<std::uint64_t, std::size_t> of_message;
     std::optional<std::size_t> fault;
@@ -68,7 +69,8 @@ HappensBefore happens_before(const EventLog& log, const Describer& describer, st
         }
         if (!is_fault_event(describer, i)) continue;
         follow("rule", log.number(i, "rule"), kind == sim::RuleInstalled::kName);
-        // This matches both faults of the plan and disk faults of a host.
+        // Link the event to the previous event about the same fault. Both the plan's faults and a
+        // host's disk faults have a "fault" field.
         follow("fault" + who, log.number(i, "fault"), true);
         follow("connection", log.number(i, "connection"), kind == sim::FrameDropped::kName);
         // The trace does not link a fault to its effects. We treat an event as an effect if it

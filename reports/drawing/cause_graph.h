@@ -38,7 +38,8 @@ struct CauseGraph {
 
     std::string title = {};
     std::vector<Node> nodes = {};  // Sorted by time.
-    std::size_t omitted = 0;  // The number of faults, messages and decisions that have no node.
+    /// The number of events that were left out of the graph because it has too many nodes.
+    std::size_t omitted = 0;
 };
 
 /// Returns the graph for the main violated guarantee of the verdict. Returns std::nullopt if no

@@ -12,7 +12,8 @@ namespace assize::reports {
 
 namespace {
 
-constexpr std::int32_t kPixelsMost = 16'000;  // Graphviz uses 96 pixels per inch.
+// The maximum width and height of a PNG. Graphviz renders a PNG at 96 pixels per inch.
+constexpr std::int32_t kPixelsMost = 16'000;
 constexpr std::int32_t kPdfPointsMost = 14'400;
 
 std::optional<std::string> too_large(const Picture& picture, PictureFormat format) {

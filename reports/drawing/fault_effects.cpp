@@ -25,7 +25,8 @@ constexpr sim::Duration kLongTransit = sim::Duration::milliseconds(100);
 // A timeout can count as an effect of a fault for this long after the fault has ended.
 constexpr sim::Duration kAfterEffects = sim::Duration::seconds(60);
 
-/// Maps a fault's area to the kinds of events that such a fault directly causes on its target.
+/// Maps each category of faults (FaultBegan::area) to the kinds of events that such a fault
+/// directly causes on its target.
 constexpr std::pair<std::string_view, std::string_view> kDirectEffects[] = {
     {"death", sim::ProcessDied::kName},       {"death", sim::HostWiped::kName},
     {"pause", sim::ProcessPaused::kName},     {"disk", sim::DiskFaultStruck::kName},
@@ -77,9 +78,10 @@ private:
         return std::ranges::find(targets_, process) != targets_.end();
     }
 
-    // Records a network rule that the fault installed. These rules come directly after the fault in
-    // the trace. A rule that separates hosts lists each side in braces, for example "cut {0} <->
-    // {1, 2}".
+    // If the event installs a network rule for this fault, records the rule. A network rule tells
+    // the simulated network to disturb certain traffic. The trace has these events directly after
+    // the start of the fault. If a rule separates hosts, its description lists the hosts of each
+    // side in braces, as in "cut {0} <-> {1, 2}".
     void learn_rule(std::size_t index) {
         const std::string_view kind = log_.kind_of(index);
         if (kind == model::FaultBegan::kName || log_[index].at != log_[fault_].at)
@@ -88,7 +90,9 @@ private:
         rules_.insert(log_.number(index, &sim::RuleInstalled::rule).value_or(-1));
         const std::string_view text =
             log_.text(index, &sim::RuleInstalled::description).value_or("");
-        std::map<std::string, std::size_t> sides;  // Maps each process to its side.
+        // Maps each process to its side of the network partition. A side is identified by the
+        // position of its "{" in `text`.
+        std::map<std::string, std::size_t> sides;
         for (std::size_t open = text.find('{'); open != text.npos;
              open = text.find('{', open + 1)) {
             const std::size_t close = std::min(text.find('}', open), text.size());
@@ -121,8 +125,8 @@ private:
             direct_ = FaultEffect{fault_, index, "causes"};
     }
 
-    // Returns a verb for what one of the fault's rules did to a frame. Returns an empty string for
-    // any other event.
+    // Returns "drops", "corrupts" or "delays" if the event reports that this fault did so to a
+    // message. Returns an empty string for any other event.
     std::string_view verb_of_frame(std::size_t index, const Messages& messages) {
         if (!log_[index].message ||
             !rules_.contains(log_.number(index, &sim::FrameDropped::rule).value_or(-2)))
@@ -161,7 +165,9 @@ private:
                                log_.number(index, &model::MessageReceived::peer).value_or(-1)));
         for (const std::string& awaited : awaited_by(index)) {
             const Link link{observer, awaited};
-            // A disk fault is not the cause if the awaited process is down anyway.
+            // Check whether this fault made the awaited process unable to respond. If the process
+            // is down, only a fault that kills processes counts. A disk fault, for example, does
+            // not.
             const bool is_stopped = area_ != "network" && direct_ && is_target(awaited) &&
                                     (area_ == "death" || !messages.is_down(awaited, index));
             if (!is_stopped && !separated_.contains(link) && !disturbed_.contains(link)) continue;
@@ -175,15 +181,17 @@ private:
             effects_.push_back({fault_, i, ""});
     }
 
-    // Returns true if we know that no message arrived over the link after the fault ended. We
-    // cannot know this for a ZooKeeper server, because the trace does not contain its messages. We
-    // also cannot know it if the log is an excerpt and is missing events in this period.
+    // Returns true if we know that no message arrived over `link` between the end of the fault and
+    // the event `index`. Returns false if the receiver is a ZooKeeper server, because the trace
+    // does not contain its messages. Also returns false if events since the start of the fault are
+    // missing from the log.
     bool is_silent(const Link& link, std::size_t index) const {
         return !heard_.contains(link) && log_.missing_between(fault_, index) == 0 &&
                !describer_.zookeeper().servers().contains(link.first);
     }
 
-    // Returns the processes that a timeout waited for. The list is empty for other events.
+    // If the event is a timeout, returns the processes that did not respond in time. Returns an
+    // empty list for other events.
     std::vector<std::string> awaited_by(std::size_t index) const {
         const std::string_view kind = log_.kind_of(index);
         const auto number = [&](FieldName field) { return log_.number(index, field).value_or(-1); };
@@ -235,15 +243,18 @@ private:
     bool is_active_ = true;
     sim::Instant ended_at_ = sim::Instant::origin();  // Valid only after the fault has ended.
     std::set<std::int64_t> rules_;
-    /// The pairs of processes that a rule separates. Each pair is stored in both orders.
+    /// The pairs of processes that this fault's network partition separates, in both orders.
     std::set<Link> separated_;
-    /// The sender and receiver of each frame that a rule affected, stored in both orders.
+    /// The sender and the receiver of each message that this fault dropped, delayed or corrupted.
+    /// Each pair is stored in both orders.
     std::set<Link> disturbed_;
     /// The (receiver, sender) pairs of messages that arrived after the fault ended.
     std::set<Link> heard_;
     std::optional<FaultEffect> direct_;
     std::optional<FaultEffect> message_;
-    std::optional<FaultEffect> timeout_;  // The timeout of a session, a follower or a transaction.
+    // The first timeout that the fault caused, apart from request timeouts. For example, a session
+    // expired, or a follower fell out of the ISR.
+    std::optional<FaultEffect> timeout_;
     std::optional<FaultEffect> request_timeout_;
     std::vector<FaultEffect> effects_;
 };

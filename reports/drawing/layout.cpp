@@ -199,8 +199,9 @@ std::int32_t paint_footer(const Timeline& timeline, std::size_t labels_left_out,
     return y;
 }
 
-// The result of place(). If a label has no room, place() moves the rows further apart and tries
-// again. This can make other labels collide, so place() makes several attempts.
+// The positions of the rows, lanes and arrows, as computed by place(). If an arrow's label has no
+// room, place() moves the rows further apart and starts again. Moving the rows can make other
+// labels collide, so place() may need several attempts.
 struct Placed {
     Grid grid;
     Routes routes;

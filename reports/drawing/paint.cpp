@@ -28,9 +28,9 @@ std::string url_of(std::string_view file) {
     return url;
 }
 
-// Determines which side of a network fault each lane is on, by parsing the fault's text, such as
-// "partition {broker-1} | {broker-2 broker-3}". Sides are numbered from 1. A lane that is on no
-// side gets 0.
+// Returns a function that tells which side of a network partition a lane is on. The sides are
+// parsed from the fault's text, such as "partition {broker-1} | {broker-2 broker-3}", and are
+// numbered from 1. The function returns 0 for a lane that the text does not name.
 auto sides_of(const Timeline& timeline, const Timeline::Band& band) {
     std::map<std::string, int, std::less<>> sides;
     int side = 0;
@@ -154,7 +154,8 @@ void Painter::paint_period(const Timeline::Period& period, std::int32_t half, st
                                         clean(period.text), fate)}});
 }
 
-// --- Lasting faults. Each affected lane gets a band, and a wall shows where messages are blocked.
+// --- Faults that last for some time. A band is drawn on each affected lane, and a barrier (a
+// "wall") is drawn where messages are blocked.
 
 std::int32_t Painter::band_half(std::size_t band) const {
     const Timeline::Band& one = timeline_.bands[band];

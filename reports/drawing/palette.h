@@ -33,7 +33,8 @@ constexpr std::string_view kPurpleText = "#8A3A66";
 
 /// Returns the line style for a lane in this state.
 Stroke stroke_of(Timeline::LaneStateKind state);
-/// Returns false for a process that has not started yet.
+/// Returns true if the lane's line is drawn in this state. The line is not drawn before the lane's
+/// process has started.
 bool is_drawn(const Timeline::LaneState& state);
 /// Returns the meaning of a lane's state, for the legend.
 std::string_view legend_text_of(Timeline::LaneStateKind state);

@@ -14,7 +14,8 @@ namespace assize::reports {
 /// The position of an arrow and of its label.
 struct Route {
     Point from;
-    Point to;                  // For a lost message, this point is short of the receiver.
+    /// The tip of the arrow. The arrow of a lost message ends before it reaches the receiver.
+    Point to;
     std::optional<Box> label;  // Empty if the arrow has no label, or the label does not fit.
     std::string text;          // The label, shortened if necessary.
 };
@@ -22,7 +23,8 @@ struct Route {
 /// The routes of all arrows. No label overlaps another element.
 struct Routes {
     std::vector<Route> of_wire;
-    std::vector<std::size_t> without_room;  // The indexes of the wires whose label does not fit.
+    /// The indexes of the arrows whose label does not fit, in Arrangement::wires().
+    std::vector<std::size_t> without_room;
 };
 Routes find_routes(const Arrangement& arrangement, const Grid& grid);
 

@@ -121,7 +121,7 @@ void SvgWriter::dash(Dash dash) {
     }
 }
 
-// --- Shapes. Their corners match the shapes that Graphviz draws.
+// --- Shapes. Each shape has the same outline as the corresponding shape in Graphviz.
 
 void SvgWriter::shape(const Shape& shape) {
     begin(shape.tag);

@@ -66,7 +66,7 @@ constexpr Table kBoldAdvances{
 };
 // clang-format on
 
-// The advance widths of some other characters.
+// The advance width of a character outside the range U+0020 to U+017F, such as an arrow.
 struct Symbol {
     char32_t character;
     std::uint16_t regular;
@@ -92,7 +92,7 @@ std::uint32_t advance(char32_t character, FontWeight weight) {
     return bold ? found->bold : found->regular;
 }
 
-// An invalid byte is as wide as an unknown character.
+// Returns the width of a character. An invalid UTF-8 byte is as wide as the font size.
 std::uint32_t advance(const sim::Utf8Character& character, FontWeight weight) {
     return character.is_valid ? advance(character.code, weight) : kUnits;
 }

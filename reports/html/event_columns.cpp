@@ -81,7 +81,7 @@ private:
 
 struct FieldColumn {
     EventLog::Name name;
-    // kNothing until the first value is added.
+    // The type of the field's values. It stays kNothing until an event has a value for the field.
     EventLog::Value::Type type = EventLog::Value::Type::kNothing;
     Column values = {};
 };

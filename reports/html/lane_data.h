@@ -14,9 +14,10 @@ namespace assize::reports {
 /// compact form.
 nlohmann::ordered_json periods_data(const TimelineSources& sources);
 
-/// Returns the periods of the transactions that the timeline is about. Each lane has four JSON
-/// arrays: "from", "length", "kind" and "number". In "from" and "number", each value is stored as
-/// the difference from the previous value.
+/// Returns the periods of the transactions that the timeline is about. Each lane has four parallel
+/// JSON arrays, with one entry for each period: "from" (the first event), "length", "kind" and
+/// "number" (of the transaction). The entries of "from" and "number" are stored as the difference
+/// from the previous entry.
 nlohmann::ordered_json transactions_data(const TimelineSources& sources);
 
 /// Returns the events of the lanes that represent a role, such as a group's coordinator, instead of

@@ -5,7 +5,8 @@
 
 namespace assize::reports {
 
-// The fixed parts of the HTML pages, split into pieces. assemble.py generates them.
+// The fixed text of the HTML pages, which assemble.py generates. Each text is split into pieces,
+// because compilers limit the length of a string literal.
 
 /// Returns the part of report.html that comes before the run's data.
 std::span<const std::string_view> page_before_data();

@@ -41,7 +41,8 @@ public:
 
     bool is_reading() const { return direction_ == Direction::kRead; }
 
-    /// Writes or reads a member. When reading, a missing member is treated as null.
+    /// Writes or reads the member `name`. When reading, a missing member is treated like a member
+    /// whose value is null.
     template <class T>
     void required(const char* name, T& value) {
         member(name).transfer(value);
@@ -58,8 +59,9 @@ public:
     void optional(const char* name, T& value, bool is_written) {
         if (is_reading() || is_written) optional(name, value);
     }
-    /// When reading, constructs `value` if the JSON member is not null. In both directions, then
-    /// returns true if `value` is set.
+    /// Returns true if the member `name` has a value, which the caller must then write or read.
+    /// When reading, a non-null member makes this function default-construct `value`. When writing,
+    /// an empty `value` is written as null.
     template <class T>
     bool has_value_or_null(const char* name, std::optional<T>& value) {
         if (!json_[name].is_null() && is_reading()) value.emplace();

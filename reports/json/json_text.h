@@ -11,8 +11,8 @@ enum class JsonLayout : bool {
     kDocument,  // Indented, with a line feed at the end.
 };
 
-/// Serializes a value as JSON. Invalid UTF-8 bytes become U+FFFD. Such bytes can occur because
-/// users and clients choose names.
+/// Serializes a value as JSON. Invalid UTF-8 bytes become U+FFFD. Such bytes can occur in names
+/// that come from the user or from a Kafka client.
 std::string json_text(const nlohmann::ordered_json& value, JsonLayout layout = JsonLayout::kLine);
 
 /// Returns equivalent JSON that contains no "<". This prevents a string in the JSON from closing

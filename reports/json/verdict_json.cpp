@@ -115,7 +115,8 @@ static void members(JsonMembers& json, checkers::Expectation& expectation) {
 }
 
 static void members(JsonMembers& json, checkers::LimitVerdict& verdict) {
-    // The name of each ServiceLimit::Unit in the file, and its scale factor.
+    // For each ServiceLimit::Unit, the unit that the file uses, and the divisor that converts a
+    // value to that unit. For example, nanoseconds are divided by 1e6 and written as "ms".
     constexpr std::pair<std::string_view, double> kUnits[] = {
         {"count", 1}, {"percent", 1e4}, {"ms", 1e6}};
     json.required("name", verdict.limit.measure);

@@ -23,7 +23,8 @@ using nlohmann::ordered_json;
 constexpr int kLiveEventsOfKindMost = 50;
 constexpr std::size_t kLiveLinesMost = 12;
 
-/// Returns a row that describes each event, and counts the omitted events in `skipped`.
+/// Returns a JSON object for each event whose id is greater than `after`. If a kind has too many
+/// events, its oldest events are omitted, and their number is added to `skipped`.
 ordered_json live_event_rows(const EventLog& log, std::uint64_t after, std::int64_t& skipped) {
     ordered_json rows = ordered_json::array();
     if (log.empty() || log[log.size() - 1].id.value() <= after) return rows;

@@ -13,8 +13,8 @@
 
 namespace assize::reports {
 
-// An event of a run in progress. The JSON formats in this file are described in
-// docs/control.md#the-verdict-and-the-timeline.
+// This file produces the JSON data about a run that is still in progress. The formats are described
+// in docs/control.md#the-verdict-and-the-timeline.
 
 struct LiveEvent {
     std::uint64_t id;  // The event's id in the trace.
@@ -40,7 +40,8 @@ std::vector<std::uint64_t> story_of(const checkers::Verdict& verdict);
 EventLog read_story(const std::vector<std::uint64_t>& story, const std::filesystem::path& trace,
                     const LiveTimeline& timeline);
 
-/// Returns verdict.json for `run`, using `so_far` as the verdict.
+/// Returns a provisional verdict.json for a run in progress. The verdict comes from `so_far`, not
+/// from `run`. `story` holds the events that read_story() returned.
 std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_far,
                               std::int64_t checked_ns, int exit_code, const EventLog& story);
 

@@ -121,8 +121,8 @@ void LiveTimeline::count(const std::string& name, const PartitionState& state, i
                                       : fmt::format("leads {}", fmt::join(led, ", ")));
 }
 
-/// Opens a span. As an exception, a "leads" span is reopened if it ended at this instant and has
-/// the same lane and text.
+/// Starts a span at the current time. If the same broker's "leads" span ended at this instant with
+/// the same text, the new span continues the old span, so the two appear as one.
 void LiveTimeline::open(const SpanKey& key, std::string text) {
     close(key);
     Span span{key.first == "fault" ? "" : key.second, key.first, std::move(text), now_};

@@ -28,7 +28,7 @@ public:
     static constexpr std::size_t kHealthsKept = 10'000;
 
     struct Span {
-        std::string lane;       // The process name. Empty for a fault.
+        std::string lane;  // The name of the process. The string is empty if the span is a fault.
         std::string_view kind;  // "fault", "down", "paused", "leads" or "controller".
         std::string text;
         std::int64_t from;
@@ -42,8 +42,8 @@ public:
         /// The partitions whose leader is down and has not been replaced yet.
         std::int64_t leader_down = 0;
     };
-    /// Identifies a span. The first element is the span's kind. The second element identifies the
-    /// fault for the kind "fault", and is the lane for all other kinds.
+    /// Identifies a span by its kind (Span::kind) and its owner. The owner is a process name, or
+    /// identifies the fault if the kind is "fault".
     using SpanKey = std::pair<std::string_view, std::string>;
 
     /// Requires: the trace outlives this object.
@@ -53,7 +53,7 @@ public:
     void on_event(const sim::Event& event);
 
     /// Returns the recent events, except events about internal topics. The log also keeps the first
-    /// process start on each host.
+    /// ProcessStarted event of each host, because these events give the names of nodes and hosts.
     const EventLog& log() const { return log_; }
     const std::deque<Span>& ended_spans() const { return ended_; }
     const std::map<SpanKey, Span>& open_spans() const { return open_; }
@@ -67,7 +67,8 @@ private:
 
     void on_process(const sim::Event& event);
     void on_partition(const model::PartitionChanged& fact);
-    /// Returns the entry for the current time, so that the caller can update it.
+    /// Returns the entry of `healths_` for the current time, so that the caller can update its
+    /// counts.
     Health& present_health();
     /// Counts the partitions that the process leads, and adds the count to Health::leader_down. If
     /// `sign` is -1, subtracts the count instead.
@@ -87,7 +88,7 @@ private:
     std::map<SpanKey, Span> open_;
     std::deque<Health> healths_{Health()};
     std::map<std::string, std::map<std::int32_t, PartitionState>> topics_;
-    /// The partitions that each broker leads, excluding internal topics.
+    /// Maps each broker id to the partitions that the broker leads, excluding internal topics.
     std::map<std::int32_t, std::set<std::string>> led_;
 };
 

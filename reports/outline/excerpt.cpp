@@ -99,9 +99,9 @@ private:
         if (is_of_records && subject.end - subject.begin > kRecordsOfSubjectMost) {
             subject.end = subject.begin + kRecordsOfSubjectMost;
         }
-        // Nearly all events of a partition, group or producer have such a subject, which is too
-        // many to read. Without a kind, the subject matches only events of the kinds that the
-        // outline did not keep in full (see is_about_subjects()).
+        // Nearly all events of a partition, group or producer match these three kinds of subjects,
+        // so a search would find too many events. We therefore clear the subject's kind. The search
+        // then finds only events of the kinds in RunOutline::cut_kinds (see is_about_subjects()).
         if (subject.kind == "leader_epoch" || subject.kind == "group" ||
             subject.kind == "transaction") {
             subject.kind.clear();
@@ -125,8 +125,8 @@ private:
         return step != steps_.end() && (!next || *step < next->first_id + interest_.far);
     }
 
-    // Returns true if the event is about a wanted subject. If the outline omits some events of this
-    // kind (RunOutline::cut_kinds), it is enough that the subject's name matches.
+    // Returns true if the event is about one of `subjects_`. Normally the subject's name, kind and
+    // range must match. For the event kinds in RunOutline::cut_kinds, only the name must match.
     bool is_about_subjects(const EventLog& events, std::size_t index) const {
         for (const EventLog::Subject& its : events.subjects_of(index)) {
             for (const checkers::SubjectRange& wanted : subjects_) {

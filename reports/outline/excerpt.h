@@ -27,8 +27,10 @@ struct Interest {
     std::uint64_t after = 0;
 
     // The following limits are numbers of events.
-    std::uint64_t near = 2500;  // All events within this distance of the witness are read.
-    /// Within this distance of the witness, the events about the witness's subjects are read.
+    /// All events are read that are at most this many events before or after a witness event.
+    std::uint64_t near = 2500;
+    /// Up to this many events before or after a witness event, we read only the events about the
+    /// same subjects (such as records) as the witness.
     std::uint64_t far = 50'000;
     /// The search stops after this many matches. Matches of `subjects` and of `filter` are counted
     /// separately. The current frame of the trace file is always searched to its end, so the result
@@ -39,15 +41,16 @@ struct Interest {
 /// The events of a run that were read.
 struct Excerpt {
     EventLog log;
-    /// If the search for `filter` stopped early, this is the id of the last event that was
-    /// searched. Empty if the whole trace was searched.
+    /// The id of the last event that was searched, if the search for Interest::filter stopped
+    /// early. It is std::nullopt if the whole trace was searched.
     std::optional<std::uint64_t> filtered_until = {};
 };
 
-/// Reads the events that the reports need from a run's trace file. If the run has no outline, all
-/// events are read. Otherwise, the result contains the outline's key events, the witnesses, the
-/// events around the witnesses and the first faults, and the events that `interest` requests. Only
-/// the frames that contain these events are read.
+/// Reads the events that the reports need from a run's trace file. For a short run, which has no
+/// RunOutline, all events are read. For a long run, the result contains the outline's key events,
+/// the witnesses of violations, the events around the witnesses and around the first faults, and
+/// the events that `interest` requests. Only the parts (frames) of the file that contain these
+/// events are read.
 /// Fails: a frame that must be read is damaged.
 tl::expected<Excerpt, TraceReadError> read_excerpt(const EventLog::Origin& origin,
                                                    const checkers::Verdict& verdict,

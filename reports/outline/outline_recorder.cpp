@@ -49,7 +49,7 @@ void OutlineRecorder::on_event(const sim::Event& event) {
 }
 
 bool OutlineRecorder::takes_run(const sim::Event& run) {
-    // Sends are never key events, so they can be processed in bulk.
+    // The outline never keeps individual send events, so it can process a series of them at once.
     return run.as<model::SendInvoked>() || run.as<model::SendEnded>();
 }
 

@@ -13,14 +13,14 @@
 
 namespace assize::reports {
 
-/// Records the outline of a run (RunOutline), which includes the run's key events. The event's kind
-/// determines whether it is a key event (see reports/words). Key events are the events that a
-/// timeline shows no matter which records it is about, such as faults and leader changes.
+/// Records a summary of a run (RunOutline), including the run's key events. Key events are the
+/// events that every timeline shows, such as faults and leader changes. The tables in reports/words
+/// say which kinds of events are key events.
 class OutlineRecorder final : public sim::TraceSubscriber {
 public:
     /// The following constants limit how many events of one kind are kept. If a kind exceeds its
     /// limit, half of the kept events come from the start of the run, and half from the end.
-    /// kNeededEventsMost applies to the kinds that have Weight::kMust.
+    /// kNeededEventsMost applies to the kinds that a timeline never omits (Weight::kMust).
     static constexpr std::size_t kNeededEventsMost = 4000;
     static constexpr std::size_t kOtherEventsMost = 500;
     static constexpr std::size_t kLostMessagesMost = 10'000;

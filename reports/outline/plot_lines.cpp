@@ -33,7 +33,8 @@ void PlotLines::on_event(const sim::Event& event) {
     } else if (const auto* ended = event.as<model::SendEnded>()) {
         on_ended(client, *ended, event.count);
     } else if (const auto* delivered = event.as<model::RecordDelivered>()) {
-        // The readers that perform the final read are not part of the workload.
+        // Ignore the "reader" processes. They read all partitions at the end of the run, and are
+        // not part of the workload.
         const std::string_view name = trace_.name(event.emitter->process);
         if (client.group || name.starts_with("reader")) return;
         on_read(entry_named(consumers_, name), name, delivered->partition, delivered->offset);

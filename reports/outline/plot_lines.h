@@ -16,14 +16,16 @@
 namespace assize::reports {
 
 /// Computes the plots of a run (RunOutline::plots) from its events. Each line of a plot has one
-/// value for each time step. When a line would exceed kStepsMost values, the time step doubles, and
-/// each pair of adjacent values is merged. Two counts are added. For other values, the larger value
-/// is kept. Lag is sampled at the end of each step. End-to-end latency is measured on a sample of
-/// the records.
+/// value for each time step. Lag is sampled at the end of each step, and end-to-end latency is
+/// measured on a sample of the records.
+///
+/// When a line would exceed kStepsMost values, the time step doubles, and adjacent values are
+/// merged in pairs. The merged value is the sum if the line counts records, and otherwise the
+/// maximum.
 class PlotLines {
 public:
     static constexpr std::size_t kStepsMost = 512;
-    /// The maximum number of lines in a plot. Lines that start later are dropped.
+    /// The maximum number of lines in a plot. Once a plot has this many, new lines are ignored.
     static constexpr std::size_t kLinesMost = 128;
 
     /// Requires: the trace outlives this object.
@@ -58,12 +60,13 @@ private:
     struct Reader {
         Positions read;
         Positions committed;
-        /// The offsets in open transactions, keyed by producer id.
+        /// The consumer offsets that open transactions will commit, keyed by producer id.
         std::map<std::int64_t, Positions> pending;
         Line* reads = nullptr;
         Line* end_to_end = nullptr;
     };
-    /// Consecutive sends that were invoked at the same time.
+    /// Consecutive sends that were invoked at the time `at_ns`. `open` is the number of these sends
+    /// that have not ended yet.
     struct OpenSends {
         std::int64_t at_ns;
         std::int64_t open;

@@ -15,12 +15,13 @@ namespace assize::reports {
 
 namespace {
 
-/// Translates the `what` field of a fault_began event into words. The first matching row is used.
+/// A table entry that translates the `what` field of a fault_began event into words. The first
+/// matching entry of kFaultSentences is used.
 struct FaultWords {
     std::string_view what;  // A pattern for match_pattern() (sentences.h).
     std::string_view label;
-    /// The sentence template. "(s)" is a verb ending that is used only if there is a single target.
-    /// "(for)" is replaced by the duration.
+    /// The sentence template. In a verb such as "lose(s)", the ending is kept only if the fault has
+    /// a single target. "(for)" is replaced by the fault's duration.
     std::string_view sentence;
 };
 

@@ -6,7 +6,8 @@
 
 namespace assize::reports {
 
-/// Returns sentences that describe a fault or an operator action, including its duration.
+/// Returns sentences that describe a fault and its duration. The fault can also be an action of the
+/// simulated administrator, such as a reassignment.
 std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& fault);
 
 /// Returns a short name for the kind of a fault, such as "network partition". Pictures use it as a

@@ -20,8 +20,8 @@ using checkers::Verdict;
 
 struct ImpactWords {
     Impact impact;
-    /// If not empty, the row applies only to violations of this guarantee. This gives some
-    /// anomalies a more specific label, such as "ABORTED READ".
+    /// If `property` is not empty, this table entry applies only to violations of that guarantee.
+    /// Such an entry gives the violations a more specific label, such as "ABORTED READ".
     std::string_view property;
     std::string_view label;
     std::string_view participle;
@@ -129,9 +129,9 @@ void name_outcome(Headline& headline, const Lead& lead, const Verdict& verdict) 
                                              grouped(records)));
 }
 
-/// Returns true if a long outage should replace `lead` as the headline. An outage can replace only
-/// duplicates or reordering that Kafka allows. It does not replace them if the scenario expects
-/// them.
+/// Returns true if the headline should report a long outage instead of the finding `lead`. This is
+/// possible only if `lead` is about duplicates or reordering that Kafka allows, and the scenario
+/// does not expect this finding.
 bool is_outranked_by_outage(const Lead& lead, const Verdict& verdict) {
     const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
     if (lead.kind != Lead::Kind::kRecords || lead.expectation || !outage) return false;
@@ -202,7 +202,8 @@ const checkers::ClientOutage* longest_outage(const checkers::RunImpact& run_impa
 }
 
 std::string in_words(const ImpactTotal& impact) {
-    // For an impact on an application's records, the description already contains a verb.
+    // For the "app." guarantees, amount_of() already returns a clause with a verb, so we add no
+    // verb.
     if (impact.property.starts_with("app.") && impact.impact != Impact::kStuck)
         return amount_of(impact);
     return fmt::format("{} {} {}", amount_of(impact), impact.records == 1 ? "was" : "were",

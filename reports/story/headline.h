@@ -7,10 +7,12 @@
 
 namespace assize::reports {
 
-/// An outage that is longer than this makes a result yellow. With Kafka's default settings, an
-/// ordinary failover takes broker.session.timeout.ms, which is 9 s, and a little more.
+/// If an outage is longer than this, the result is shown as a warning (yellow) instead of green.
+/// With Kafka's defaults, an ordinary failover takes a little longer than
+/// broker.session.timeout.ms, which is 9 s.
 inline constexpr sim::Duration kOrdinaryFailover = sim::Duration::seconds(12);
-/// An outage of this length is more serious than duplicates or reordering that Kafka allows.
+/// If an outage lasts at least this long, the headline reports the outage instead of duplicates or
+/// reordering that Kafka allows.
 inline constexpr sim::Duration kStandstill = sim::Duration::seconds(30);
 
 /// The first line of a run's output. It names the most serious effect, whether or not a guarantee

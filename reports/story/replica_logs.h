@@ -18,7 +18,7 @@ struct ReplicaLog {
         std::int64_t end;
         std::int64_t epoch;
     };
-    /// Sorted by offset. The ranges include the offsets below `start`.
+    /// Sorted by offset. The ranges also cover deleted records, whose offsets are below `start`.
     std::vector<Range> ranges = {};
     std::int64_t start = 0;  // The log start offset.
     std::int64_t high_watermark = 0;

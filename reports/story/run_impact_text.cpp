@@ -47,7 +47,7 @@ public:
 
 private:
     static constexpr std::size_t kOfOneKindMost = 3;
-    /// Rates are not meaningful for fewer records than this.
+    /// If a run has fewer acknowledged records than this, its rates are not meaningful.
     static constexpr std::int64_t kRecordsOfLoad = 10'000;
 
     bool is_told(std::string_view clause) const {
@@ -99,8 +99,8 @@ private:
     }
 
     /// Adds the longest cluster outage of each kind, unless its cause has already been mentioned.
-    /// Adds nothing if records were affected, for example lost, because the outages would distract
-    /// from the records. The outages then appear only with -v.
+    /// Adds nothing if the run had a more serious impact, such as lost or duplicated records,
+    /// because the outages would distract from that impact. The outages then appear only with -v.
     void add_other_outages() {
         if (!impact_.impacts.empty() && impact_.impacts.front().impact < checkers::Impact::kStuck)
             return;
@@ -150,7 +150,9 @@ private:
         };
         std::vector<std::string> clauses;
         for (const checkers::ClientError& first : impact_.client_errors) {
-            // The sentences about failed sends and rejections already cover these errors.
+            // Other sentences already report failed sends, and failed authentication or
+            // authorization. Skip such an error, unless it has a cause that has not been mentioned
+            // yet.
             const bool is_covered = first.call == "send" || first.error.ends_with("TION_FAILED");
             if (first.cause.empty() ? is_covered : is_told(first.cause)) continue;
             std::set<std::string> clients;
@@ -198,8 +200,9 @@ private:
         const bool has_load = impact_.acknowledged >= kRecordsOfLoad;
         bool has_rebalanced = false;
         for (const auto& [group, count] : impact_.rebalances) {
-            // The first assignment counts as a rebalance, so a count of 1 is normal. If the run had
-            // an impact, we mention the rebalances only if there were many.
+            // A group's first assignment counts as a rebalance, so we mention only counts above 1.
+            // If the run has worse problems to report, such as lost records, we mention only counts
+            // of 5 or more.
             if (count < (impact_.impacts.empty() ? 2 : 5)) continue;
             add(fmt::format("group {} had {} rebalances", group, count));
             has_rebalanced = true;

@@ -12,7 +12,8 @@ namespace assize::reports {
 /// text that the reader has already seen. Causes that appear in `told` are not repeated.
 std::vector<std::string> seen_by_clients(const checkers::Verdict& verdict, std::string_view told);
 
-/// Returns the first paragraph of seen_by_clients() that is about a rejection or an error, if any.
+/// Returns the first paragraph of seen_by_clients() that is about a rejection or an error. The list
+/// is empty if there is no such paragraph.
 std::vector<std::string> main_errors(const checkers::Verdict& verdict);
 
 /// Returns the cluster outages that kept the client waiting during `outage`, in time order.

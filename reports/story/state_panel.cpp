@@ -67,8 +67,8 @@ private:
         return found;
     }
 
-    /// Returns true if the longest client outage can be the stall that the story is about. The
-    /// outage must be longer than an ordinary failover, or last until the final second of the run.
+    /// Returns true if the longest client outage can explain why the run is stuck. The outage must
+    /// be longer than an ordinary failover, or last until the final second of the run.
     bool has_long_wait() const {
         const checkers::ClientOutage* outage = longest_outage(verdict_.run_impact);
         return outage && (outage->length() > kOrdinaryFailover ||
@@ -93,8 +93,8 @@ private:
         return "at " + story_time(events_.time(event) - events_.origin_ns);
     }
 
-    /// Builds a panel. If there are more than three moments, only the first, the middle and the
-    /// last are shown.
+    /// Builds a panel with one column for each event index in `moments`. If there are more than
+    /// three indexes, only the first, the middle and the last get a column.
     StatePanel panel_of(std::string title, std::vector<std::size_t> moments,
                         const std::function<Cells(std::size_t)>& cells_after) const {
         std::ranges::sort(moments);
@@ -122,9 +122,9 @@ private:
                                 : fmt::format("{} to {}", begin, end - 1);
     }
 
-    /// Returns the cell for a replica's log. `final_log` is the leader's log at the end of the run.
-    /// An offset is highlighted if it is missing from `final_log`, or has a different leader epoch
-    /// there.
+    /// Returns the table cell that shows a replica's log. `final_log` is the leader's log at the
+    /// end of the run. An offset is highlighted if `final_log` does not contain the offset with the
+    /// same leader epoch.
     static Cell log_cell(const ReplicaLog& replica, const ReplicaLog* final_log) {
         Cell cell{.note = fmt::format("{}, high watermark {}",
                                       replica.is_down     ? "down"
@@ -218,10 +218,12 @@ private:
             {appends.front(), appends.back()}, cells_after);
     }
 
-    /// Returns a cell for each partition, showing the producer's records and the marker after them.
+    /// Returns the table cells that show a transaction at the event `moment`. Each partition's cell
+    /// shows the transaction's records, and the commit or abort marker after them.
     Cells transaction_cells(std::size_t first, std::size_t moment) const {
         const std::int64_t producer = events_.number(first, &model::BatchAppended::producer_id);
-        // The first offset and the cell of each partition.
+        // Maps each partition to the transaction's first offset in it, and to the partition's table
+        // cell.
         std::map<std::string, std::pair<std::int64_t, Cell>> logs;
         Cell coordinator;
         for (const std::size_t each :

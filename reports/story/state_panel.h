@@ -9,8 +9,8 @@
 
 namespace assize::reports {
 
-/// The style of a bar or a box in the story picture. The text of the bar or box always conveys the
-/// same information as the style.
+/// The style of a bar or a box in the story picture. The reader never depends on the style alone,
+/// because the text in the bar or box says the same.
 enum class Look : std::uint8_t { kNeutral, kLeader, kFollower, kGood, kBad, kWaiting, kDown };
 
 /// A table that shows the state relevant to a story at up to three points in time ("moments").
@@ -23,7 +23,7 @@ struct StatePanel {
     };
     struct Cell {
         std::vector<Chip> chips = {};
-        std::string note = {};  // The text below the chips.
+        std::string note = {};  // The text below the cell's small boxes (`chips`).
     };
     struct Row {
         std::string name;
@@ -32,7 +32,7 @@ struct StatePanel {
 
     std::string title = {};
     std::vector<std::string> moments = {};  // The caption of each moment.
-    std::vector<Row> rows = {};             // Empty if the run has no state to show.
+    std::vector<Row> rows = {};             // The list is empty if the run has no state to show.
 };
 
 /// Returns the panel that suits the story's result. The panel shows the replicas' logs, a

@@ -11,7 +11,7 @@ namespace assize::reports {
 
 /// The importance of an event for a story.
 enum class StepRank : std::uint8_t {
-    kNever,  // The event is omitted, because another step says the same thing.
+    kNever,  // The event never becomes a step, because another step says the same thing.
     kMinor,  // The event is omitted if there are too many steps.
     /// The event is merged into the previous step, if the two are close in time.
     kContinues,

@@ -36,7 +36,8 @@ public:
             return std::pair(each.step.at_ns, each.event);
         });
         join_continuations();
-        // The final read only confirms what the other steps show.
+        // If there are enough steps, drop the step about the read at the end of the run. That read
+        // only confirms what the other steps show.
         if (candidates_.size() > kStepsEnough && candidates_.back().rank == StepRank::kMinor &&
             candidates_.back().step.process.starts_with("reader-"))
             candidates_.pop_back();
@@ -69,8 +70,8 @@ private:
                                event});
     }
 
-    /// Selects the fault as a step. Returns a string to which the caller can append remarks. The
-    /// remarks are shown after the sentence that describes the fault.
+    /// Ensures that the fault becomes a step of the story. Returns a string to which the caller can
+    /// append sentences. They are shown after the sentence that describes the fault.
     std::string& remark_about(const Fault& fault) {
         return remarks_[static_cast<std::size_t>(&fault - events_.faults.data())];
     }
@@ -91,7 +92,7 @@ private:
     void add_witness() {
         for (const auto& [event, role] : events_.witness) {
             const std::string_view kind = events_.log.kind_of(event);
-            // add_faults() decides which faults become steps.
+            // Skip faults here, because add_faults() decides which faults become steps.
             if (kind == model::FaultBegan::kName) continue;
             EventSentence sentence = event_sentence(events_, event, role);
             if (const Fault* fault = fault_behind(event)) {
@@ -101,7 +102,8 @@ private:
                 continue;
             }
             if (kind.ends_with("_awaited")) sentence.text = final_sentence();
-            // If the headline is an outage, the outage's steps take priority over the witness.
+            // If the headline is about an outage, the steps about the violation are less important.
+            // Mark them as minor, so that they are dropped first if the story is too long.
             if (headline_.is_about_service)
                 sentence.rank = std::min(sentence.rank, StepRank::kMinor);
             add(event, std::move(sentence));
@@ -121,7 +123,8 @@ private:
         if (kind == model::ControllerActivated::kName || kind == model::ZkSessionExpired::kName)
             return true;
         if (kind == model::PartitionAssigned::kName && !is_read) return false;
-        // If a coordinator caused the outage, the partition's leader and ISR are irrelevant.
+        // If a group or transaction coordinator caused the outage, changes of the partition's
+        // leader and ISR did not help to end it.
         if (kind != model::PartitionAssigned::kName &&
             events_.outage->kind >= checkers::OutageKind::kNoGroupCoordinator)
             return false;
@@ -142,9 +145,9 @@ private:
             add(*last, event_sentence(events_, *last, ""));
     }
 
-    /// Returns the outage that the steps describe, or null. Returns null if the story is about
-    /// records that a consumer skipped, for example because retention deleted them. The consumer's
-    /// outage is not the main point of such a story.
+    /// Returns the outage that the steps describe, or null if they describe no outage. A story
+    /// about records that a consumer skipped (for example, because retention deleted them)
+    /// describes no outage, because the consumer's outage is not its main point.
     const checkers::ClientOutage* told_outage() const {
         const bool is_background = !headline_.is_about_service && headline_.impact &&
                                    headline_.impact->impact == checkers::Impact::kSkipped;
@@ -179,8 +182,8 @@ private:
                                events_.log.size()});
     }
 
-    /// Adds a step for the start of the outage, unless another step happens at about that time.
-    /// Usually the step for the fault that caused the outage does.
+    /// Adds a step for the start of a long outage, unless the story already has a step at about
+    /// that time. Usually it has one, namely the fault that caused the outage.
     void add_start_of_outage() {
         const checkers::ClientOutage* outage = told_outage();
         if (!outage || outage->length() <= kOrdinaryFailover) return;
@@ -213,8 +216,10 @@ private:
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
     }
 
-    /// Returns true if a client error is relevant to the story. An error that blocks clients is
-    /// relevant. A failed commit is relevant if the same consumer has a step at about that time.
+    /// Returns true if a client error is relevant to the story. If the headline is about an outage,
+    /// failed sends or a limit, every error is relevant. If clients are stuck or rejected, errors
+    /// caused by the configuration are relevant. Otherwise, only a failed commit is relevant, and
+    /// only if the same consumer has a step at about that time.
     bool is_relevant(const checkers::ClientError& error, std::size_t event) const {
         if (headline_.is_about_service) return true;
         if (!headline_.impact) return false;
@@ -224,7 +229,7 @@ private:
             if (events_.log.process_of(each) != error.client ||
                 std::abs(events_.time(event) - events_.time(each)) >= kMoment)
                 continue;
-            // The failed commit is already a step.
+            // The story already has a step for the failed commit, so do not add a second step.
             if (events_.log.is<model::OffsetCommitEnded>(each)) return false;
             is_near = true;
         }
@@ -246,15 +251,17 @@ private:
         }
     }
 
-    /// Adds a step for records that were deleted before a consumer read them. Such a deletion has
-    /// no witness that would show it.
+    /// Adds a step for the deletion of records that a consumer had not read yet. This is needed if
+    /// there is no witness (the events that show a violation) from which the step could come.
     void add_deletion() {
         if (!events_.witness.empty() || run_.verdict.run_impact.deleted_unread.empty()) return;
         const auto moves = events_.of_partition({model::LogStartMoved::kName});
         if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front(), ""));
     }
 
-    /// Returns the range of trace times in which a fault could have contributed to the story.
+    /// Returns the start and the end of the period that the story's main steps cover, as trace
+    /// times in nanoseconds. A fault that is active in this period may have contributed to the
+    /// result.
     std::pair<std::int64_t, std::int64_t> window() const {
         std::vector<std::int64_t> times;
         if (events_.outage) times.push_back(events_.outage->span.from.since_origin().nanoseconds());
@@ -340,8 +347,8 @@ private:
         for (const auto& [place, remark] : remarks_) {
             const Fault* fault = &events_.faults[place];
             std::string text = fault_sentence(events_, *fault);
-            // The remarks describe the moment of the fault, so they go before the sentence about
-            // the restart.
+            // `text` describes the fault first, and then the restart, if any. Insert the additional
+            // sentences between the two, because they describe the moment of the fault.
             text.insert(text.find(". ") == text.npos ? text.size() : text.find(". ") + 1,
                         unreplicated_at(*fault) + remark);
             add(fault->began, {std::move(text), StepRank::kMajor});
@@ -363,7 +370,7 @@ private:
                                : " Assize has not established which faults are needed.");
     }
 
-    /// Merges a step into the previous step.
+    /// Merges the step at index `second` into the step before it.
     void join(std::size_t second) {
         StoryStep& first = candidates_[second - 1].step;
         const StoryStep next = candidates_[second].step;
@@ -415,8 +422,8 @@ private:
     const Headline& headline_;
     const StoryEvents& events_;
     std::vector<Candidate> candidates_;
-    /// The faults that become steps. Maps an index into `events_.faults` to the extra sentences
-    /// about that fault.
+    /// The faults that become steps, keyed by their index in `events_.faults`. Each value holds
+    /// additional sentences for the fault's step, and can be empty.
     std::map<std::size_t, std::string> remarks_;
 };
 

@@ -27,7 +27,9 @@ void add_sentence(Sentences& all, std::string_view clause) {
     if (!sentence.empty() && std::ranges::count(all, sentence) == 0) all.push_back(sentence);
 }
 
-/// Returns a client that a quota throttled for at least as long as the longest outage, or null.
+/// Returns the client that a quota throttled the longest, if this throttling can explain the
+/// longest outage. The client's total throttle time must be at least as long as the outage.
+/// Otherwise returns null.
 const checkers::ThrottledClient* throttled_client(const checkers::Verdict& verdict,
                                                   const Headline& headline) {
     const auto& all = verdict.run_impact.throttled;
@@ -122,7 +124,8 @@ std::string why_not_failed(const checkers::Verdict& verdict, const Headline& hea
 }
 
 std::string change_in_words(const checkers::Advice& advice, const std::vector<std::string>& where) {
-    // These settings hold lists of addresses, but the advice gives only the number of servers.
+    // These two settings hold lists of addresses, but the advice has only the number of servers. So
+    // we cannot use the usual sentence "Set key=value".
     if (advice.key == "controller.quorum.voters" || advice.key == "zookeeper.connect") {
         return fmt::format("Run the quorum on {} instead of {} (see {}).", advice.proposed,
                            advice.present, advice.key);
@@ -154,7 +157,8 @@ void add_workaround(Sentences& all, const checkers::Verdict& verdict,
 /// specific value.
 struct ErrorAdvice {
     checkers::ClientErrorKind kind;
-    std::string_view key;     // The advice is left out if other advice names this key.
+    // A Kafka setting. This advice is omitted if other advice already names the setting.
+    std::string_view key;
     std::string_view advice;  // "{}" is replaced by the client's name.
 };
 
@@ -224,8 +228,8 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
             fmt::format("The records were written during this run, but by the clock of {} their "
                         "timestamps were {} old.",
                         events.log.process_of(each), short_duration(age)));
-        // If the verdict has a caveat, the broker's clock was wrong, not the producer's timestamps.
-        // The advice below does not apply in that case.
+        // If the verdict has a known cause (a caveat), the error was in the broker's clock. We then
+        // omit the following advice, because the producer's timestamps were correct.
         if (!verdict.caveats().empty()) return;
         story.advice.insert(story.advice.begin(),
                             "Correct the timestamps that the producer sets, or set "
@@ -280,12 +284,14 @@ std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Head
         const std::string& fix =
             std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times)->remedy;
         add_sentence(all, fix);
-        // Remove the full stop, because it would look like part of the command.
+        // If the advice ends with a Kafka shell command, remove the final full stop. Otherwise the
+        // user might copy the full stop as part of the command.
         if (fix.find("kafka-") != fix.npos) all.back().pop_back();
     }
     const auto change = [](const checkers::Advice& each) {
-        // Some advice sets a key to the client's own name, so the value differs for each client. We
-        // ignore such values, so that the advice for all these clients becomes one sentence.
+        // Advice entries with equal tuples are merged into one sentence. If the proposed value is
+        // the client's own name, the tuple omits it, so that the entries of different clients are
+        // equal.
         return std::tuple(each.key, each.proposed == each.where ? "" : each.proposed, each.present,
                           each.cost);
     };
@@ -322,7 +328,8 @@ Story make_story(const RunSummary& run, const StoryEvents& events) {
     find_steps(story, run, events);
     std::string told = fmt::format("{} {}", story.headline.sentence, fmt::join(story.reasons, " "));
     for (const StoryStep& step : story.steps) told += step.sentence;
-    // If the witness events are not available, the violation's summary is all that we know.
+    // If the events that show the violation (its witness) are not available, the steps cannot
+    // explain the violation. So we show the violation's summary instead.
     const checkers::PropertyVerdict* about = story.headline.about;
     if (about && events.witness.empty() && told.find(about->summary) == std::string::npos)
         story.reasons.insert(story.reasons.begin(), as_sentence(about->summary));

@@ -12,7 +12,7 @@
 
 namespace assize::reports {
 
-/// One step of an explanation.
+/// One numbered step in the explanation of a run, such as "broker-1 crashes".
 struct StoryStep {
     /// The time in nanoseconds since the start of the faults phase. A scenario's `at` uses the same
     /// clock. Times before the faults phase are negative.
@@ -32,7 +32,8 @@ struct Story {
 
     Headline headline;
     std::vector<std::string> reasons = {};  // The cause of the result, and other effects.
-    /// Explains the exit code. Empty if the run passed, or if the exit code is unknown.
+    /// A sentence that explains the exit code. The string is empty if the run passed, or if the
+    /// exit code is unknown.
     std::string about_exit_code = {};
     std::vector<StoryStep> steps = {};
     /// A remark on how the faults in the steps were selected. Empty if no remark is needed.

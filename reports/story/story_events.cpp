@@ -79,8 +79,8 @@ const checkers::ClientOutage* StoryEvents::find_outage(
             headline.impact && headline.impact->impact != checkers::Impact::kStuck;
         if (!is_about_records || (is_long && !run_impact.refusals.empty())) return longest;
     }
-    // If retention deleted records before a consumer read them, there is no witness. The story then
-    // describes the consumer's read outage instead.
+    // If retention deleted records before a consumer read them, there are no events of a violation
+    // (no witness) to describe. The story then describes the consumer's read outage instead.
     const auto& read = run_impact.longest_read_outage;
     return witness.empty() && !run_impact.deleted_unread.empty() && read ? &*read : nullptr;
 }

@@ -57,7 +57,8 @@ private:
     void take(std::size_t event) {
         const std::string_view kind = events_.log.kind_of(event);
         State& state = states_[std::string(events_.log.process_of(event))];
-        // Clients stop by themselves at the end of a run.
+        // Clients exit by themselves at the end of a run. Show such a client as stopped, not as
+        // down.
         const bool is_done = events_.text(event, &sim::ProcessDied::death) == "returned" &&
                              order_of_lane(events_.log.process_of(event)) == 0;
         if (is_done) {
@@ -146,8 +147,9 @@ void add_fault_lanes(std::vector<StoryLane>& lanes, const Story& story, const St
         });
         const std::string label = fault_label(events, fault);
         if (step == story.steps.end() || fault.stops_targets || label == "pause") continue;
-        // An operator action is not drawn as a bar, so its lane can show only the numbers of steps.
-        // The lane is therefore needed only if the action is the first event of a step.
+        // An action of the simulated administrator is not drawn as a bar, so the "operator" lane
+        // shows only step numbers. The lane is therefore needed only if a step starts with the
+        // action.
         if (label == "operator" && step->events.front() != id) continue;
         StoryLane& lane = lane_named(lanes, label);
         if (step->events.front() == id)

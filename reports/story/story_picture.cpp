@@ -41,8 +41,8 @@ constexpr LookStyle kLookStyles[] = {
 };
 constexpr std::string_view kToneInks[] = {kGreenText, "#B3261E", "#7A5A00"};  // Indexed by Tone.
 
-/// Maps story times to x coordinates. The scale is linear, except that one long quiet period
-/// between two steps may be cut out. That period is called the fold.
+/// Maps times to x coordinates. The scale is linear, except that one long gap between two steps may
+/// be cut out of the axis. The code calls the part that is cut out the "fold".
 class TimeAxis {
 public:
     /// Requires: `times` is sorted, and not empty.
@@ -71,8 +71,8 @@ public:
         return kStoryBarsLeft + static_cast<std::int32_t>(linear / (span_ / width) + in_fold);
     }
 
-    /// Returns the times of the axis ticks. They are round numbers, at least 55 points apart, and
-    /// outside the fold.
+    /// Returns the times of the axis ticks. The times are round numbers, and the ticks are at least
+    /// 55 points apart. The part that is cut out of the axis (`fold_`) gets no ticks.
     std::vector<std::int64_t> ticks() const {
         std::int64_t step = 1'000'000;
         for (int i = 0; step * 10 < span_; ++i) step = i % 3 == 1 ? step * 5 / 2 : step * 2;
@@ -92,7 +92,8 @@ public:
 private:
     static constexpr std::int32_t kFoldWidth = 10;
     std::int64_t from_;
-    std::int64_t span_;  // The length of time that the axis covers, excluding the fold.
+    // The length of time that the axis covers, without the part that is cut out (`fold_`).
+    std::int64_t span_;
     std::optional<std::pair<std::int64_t, std::int64_t>> fold_;
 };
 
@@ -225,8 +226,8 @@ private:
 
     void paint_lane(const StoryLane& lane, const TimeAxis& axis) {
         row_name(lane.name, kStoryBarHeight);
-        // Shift markers to the right so that they do not overlap. Shift them back to the left if
-        // they would leave the picture.
+        // Compute the left edge of each step's number. Shift the numbers to the right so that they
+        // do not overlap, and then back to the left if they would leave the picture.
         std::vector<std::int32_t> markers;
         for (const std::size_t step : lane.steps) {
             const std::int32_t wanted = axis.x(story_.steps[step].at_ns) - kMarkerSize / 2;

@@ -25,8 +25,8 @@ struct Outcome {
     std::string_view what;
 };
 
-/// Returns an additional sentence that lists the outcomes with a nonzero count. Returns an empty
-/// string if all counts are zero.
+/// Returns text to append to a sentence, such as ". 3 records were duplicated". The text lists the
+/// outcomes with a nonzero count, and is empty if all counts are zero.
 std::string other_outcomes(std::string_view thing, std::initializer_list<Outcome> outcomes) {
     std::vector<std::string> clauses;
     for (const Outcome& each : outcomes) {
@@ -57,7 +57,8 @@ std::string retention_in_words(const checkers::Backlog& backlog) {
     return words + ", unless this load lasts for " + short_duration(backlog.retention_after);
 }
 
-/// Describes a group that is behind but still making progress. Otherwise returns an empty string.
+/// Returns sentences about a group that lags behind but is still making progress. Returns an empty
+/// string if the group needs no more time to catch up.
 std::string backlog_in_words(const checkers::Backlog& backlog) {
     if (backlog.needs == sim::Duration::zero()) return "";
     const auto rate = [](double number) {

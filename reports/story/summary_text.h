@@ -7,7 +7,8 @@
 
 namespace assize::reports {
 
-/// Sentences that summarize a group, a pipeline or a delivery. The final full stop is omitted.
+/// Sentences that summarize what happened to the records of a consumer group, a pipeline or a real
+/// application. The final full stop is omitted.
 struct SummaryText {
     std::string text;                      // "group billing processed 812 records once"
     std::vector<std::string> causes = {};  // "8 records were duplicated: consumer-2 crashed ..."

@@ -19,7 +19,8 @@ namespace assize::reports {
 
 namespace {
 
-// A message that takes longer than this is drawn as a slanted arrow.
+// If a message takes longer than this to arrive, its arrow starts in the row of the send and slants
+// down to the row of the arrival. Faster messages get a horizontal arrow.
 constexpr sim::Duration kLevel = sim::Duration::milliseconds(10);
 
 // Returns the index of the last reassignment start before the controller's response at `answered`.
@@ -39,11 +40,11 @@ bool is_moving(const EventLog& log, std::size_t index) {
     return (adding && !adding->empty()) || (removing && !removing->empty());
 }
 
-/// Returns a remark that says how a reassignment ended, such as "complete at 4493.026 ms".
-/// `answered` is the operator_answered event in which the controller accepted the reassignment. For
+/// Returns a remark that says how a reassignment ended, such as "complete at 4493.026 ms". The
+/// remark is needed because the controller responds before the replicas are moved. For example, the
+/// controller accepts a reassignment to a broker that is down, although it never completes.
+/// `answered` is the event in which the admin client learns that the reassignment was accepted. For
 /// any other event, returns an empty string.
-/// The response alone does not show the outcome, because the controller responds before the
-/// replicas are moved. For example, a reassignment to a broker that is down never completes.
 std::string remark_on_reassignment(const EventLog& log, std::size_t answered) {
     const bool is_accepted = log.is<model::OperatorAnswered>(answered) &&
                              log.text(answered, &model::OperatorAnswered::action) == "reassign" &&
@@ -79,7 +80,7 @@ Assembly::Assembly(const TimelineSources& sources, const TimelineOptions& option
     if (!sources.property && !sources.focus.has_records()) learn_sends();
 }
 
-// Records the running totals of sends and acknowledgements at each event that changes them.
+// Fills `sends_` with the numbers of sends that had been invoked and acknowledged at each event.
 void Assembly::learn_sends() {
     if (const RunOutline* outline = sources_.log.outline()) {
         for (const auto& [id, counts] : outline->sends) {
@@ -207,8 +208,8 @@ void Assembly::add_mark(const Shown& shown, std::string_view process) {
     const auto on = lane(process);
     if (!process.empty() && !on) return;
     const std::size_t row = timeline_.rows.size() - 1;
-    // A lane has at most one mark in each row. The most important event is added first, so it gets
-    // the mark.
+    // A lane has room for only one label (Timeline::Mark) in each row. Keep an existing label,
+    // because the most important event of a row is added first.
     for (auto mark = timeline_.marks.rbegin(); mark != timeline_.marks.rend(); ++mark) {
         if (mark->row != row) break;
         if (mark->lane == on) return;
@@ -278,7 +279,8 @@ std::string Assembly::note_of(const RowParts& row) const {
         said.push_back(plain_name(fill(words->note, sources_.describer, main.index)));
     }
     for (const Shown* part : row.parts) {
-        // Skip faults that are drawn as captions, because the caption has the same text.
+        // Add the description of each fault that starts in this row. Skip the faults that are drawn
+        // as a caption across all lanes, because the caption already has this description.
         if (!is_fault_of_plan(sources_.log, part->index) || !main.role.empty()) continue;
         const Timeline::MarkKind kind = mark_of_fault(sources_.log, part->index);
         if (kind == Timeline::MarkKind::kNetworkFault || kind == Timeline::MarkKind::kFault)
@@ -383,8 +385,8 @@ bool Assembly::is_repeated(const Message& message) const {
     return false;
 }
 
-// Returns the row in which a message's arrow starts. If the previous row has the same time as the
-// send, the arrow starts in the previous row.
+// Returns the row in which the arrow starts for a message that the event `index` sent. This is the
+// row that covers the event, or the row above it if that row has the same time as the event.
 std::size_t Assembly::row_of_sending(std::size_t index) const {
     const std::size_t row = row_of(last_of_row_, index);
     const bool is_of_moment =

@@ -55,7 +55,8 @@ private:
     const Selection& selection_;
     std::vector<RowParts> rows_;
     std::map<std::string, std::size_t, std::less<>> lanes_;  // The lane index of each process.
-    /// The send totals, keyed by event index. Used only if the timeline is about faults.
+    /// The numbers of sends that had been invoked and acknowledged, keyed by event index. Used only
+    /// if the timeline is about faults.
     std::map<std::size_t, Sends> sends_;
     std::vector<std::size_t> last_of_row_;  // The index of the last event in each row.
     std::vector<bool> shown_;  // Whether each event is shown, indexed from the start of the window.

@@ -19,8 +19,8 @@ std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& mess
                                        std::size_t begin, const std::vector<bool>& shown,
                                        const std::vector<std::size_t>& last_of_row);
 
-/// Returns true if the break is drawn as a bar. A break that is short or has few events is only
-/// counted.
+/// Returns true if a break (the omitted events between two rows) is drawn as a bar across the
+/// lanes. A break that is short or has few events gets no bar.
 bool has_bar(const Timeline::Break& gap);
 
 /// Turns a name such as batch_appended into "batch appended". Kafka's uppercase names are

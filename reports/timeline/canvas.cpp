@@ -19,7 +19,8 @@ std::u32string characters(std::string_view text) {
     return characters;
 }
 
-// Returns the end of the first word. A space between digits, as in "4 118", does not end a word.
+// Returns the end of the first word. A space between digits does not end a word, so a number such
+// as "4 118" is not split across lines.
 std::size_t end_of_word(std::string_view text) {
     const auto is_digit = [&](std::size_t at) {
         return at < text.size() && text[at] >= '0' && text[at] <= '9';

@@ -7,7 +7,7 @@
 
 namespace assize::reports {
 
-/// The characters of a text timeline.
+/// The symbols with which a timeline is drawn as text.
 struct Glyphs {
     char32_t leader, in_sync, out_of_sync, up, active, rebalance, paused, down;
     char32_t crash, restart, pause, resume;

@@ -53,8 +53,8 @@ constexpr CauseRule kRules[] = {
     {model::OffsetCommitEnded::kName, "", "", "OffsetCommit", kAnswers, From::kAnybody,
      When::kThatInstant},
     {model::CommittedOffsetFetched::kName, "", "", "OffsetFetch", kAsks},
-    // An abort is caused either by an EndTxn request, or by a new producer that uses the same
-    // transactional id.
+    // PrepareAbort has two entries, because two requests can abort a transaction: EndTxn, and the
+    // InitProducerId of a new producer with the same transactional id.
     {model::TransactionStateChanged::kName, "to", "PrepareCommit", "EndTxn", kAsks,
      From::kProducer},
     {model::TransactionStateChanged::kName, "to", "PrepareAbort", "EndTxn", kAsks, From::kProducer},

@@ -12,7 +12,7 @@ enum class From : std::uint8_t {
     kLeader,      // The leader of the event's partition.
     kController,  // The active controller.
     kFollower,    // The follower that the event names.
-    kProducer,    // The producer that has the event's transactional id.
+    kProducer,    // The producer with the transactional id that the event is about.
 };
 /// How much time may pass between receiving the message and the event.
 enum class When : std::uint8_t {
@@ -24,8 +24,8 @@ enum class When : std::uint8_t {
 /// Describes which message causes the events of one kind.
 struct CauseRule {
     std::string_view kind;
-    /// The name of an event field. The rule applies only if the field's value equals `text`. If
-    /// `field` is empty, the rule always applies.
+    /// An optional condition: this CauseRule applies only to events in which the field named
+    /// `field` has the value `text`. If `field` is empty, there is no condition.
     std::string_view field;
     std::string_view text;
     std::string_view api;
@@ -34,7 +34,8 @@ struct CauseRule {
     When when = When::kRecently;
 };
 
-/// Returns all rules, in the order in which they are tried.
+/// Returns the table that says which message causes each kind of event. The entries are tried in
+/// order.
 std::span<const CauseRule> all_cause_rules();
 
 /// Returns true for the APIs between members of consumer groups and their coordinator.

@@ -25,7 +25,7 @@ FailedStarts::FailedStarts(const EventLog& log) : log_(log) {
     const auto state = log.name_of(model::BrokerStateChanged::kName);
     const auto sent = log.name_of(model::MessageSent::kName);
     const auto died = log.name_of(sim::ProcessDied::kName);
-    // Keyed by the EventLog::Name of the process.
+    // The latest incarnation of each process, keyed by the EventLog::Name of the process.
     std::map<std::uint32_t, Incarnation> incarnations;
     for (std::size_t i = 0; i < log.size(); ++i) {
         const EventLog::Event& event = log[i];
@@ -81,7 +81,7 @@ const FailedStarts::Series* FailedStarts::series_at(std::size_t index) const {
 }
 
 // Returns true if the event ends a crash fault, but the crashed node stays down. This happens if
-// the healing phase does not restart the node.
+// the node is not restarted when the faults are ended at the end of the run (the healing phase).
 bool FailedStarts::is_end_without_effect(std::size_t index) const {
     if (!log_.is<model::FaultEnded>(index) || log_.text(index, &model::FaultEnded::area) != "death")
         return false;

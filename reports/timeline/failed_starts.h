@@ -14,8 +14,8 @@ namespace assize::reports {
 /// are two cases:
 ///   - A service manager retries a failed start every half second. A timeline shows all these
 ///     attempts in one row.
-///   - The healing phase leaves a node down. The trace then shows that the node starts and dies at
-///     the same instant. A timeline omits both events.
+///   - A node is left down when the faults end. The trace then shows that the node starts and dies
+///     at the same instant. A timeline omits both events.
 class FailedStarts {
 public:
     /// Requires: the log is complete, and outlives this object.
@@ -37,7 +37,7 @@ private:
     };
     enum class Kind : std::uint8_t {
         kLife,
-        kAttempts,   // A series of consecutive failed starts.
+        kAttempts,   // The process failed to start one or more times in a row.
         kNoAttempt,  // The process started and died at the same instant.
     };
     struct Series {
@@ -52,7 +52,8 @@ private:
     bool is_end_without_effect(std::size_t index) const;
 
     const EventLog& log_;
-    /// The series of each process in time order, keyed by the EventLog::Name of the process.
+    /// The incarnations of each process in time order. Consecutive failed starts share one entry.
+    /// The key is the EventLog::Name of the process.
     std::map<std::uint32_t, std::vector<Series>> series_;
 };
 

@@ -33,8 +33,8 @@ bool stands_for_partition(const checkers::SubjectRange& range) {
            (range.end <= range.begin || range.begin < range.end - kRecordsMost);
 }
 
-// Narrows the range to its first record. If a group processes several records twice, they all have
-// the same cause, so one record is enough.
+// Narrows the range to its first record. This is used for records that a group processed twice.
+// These duplicates all have the same cause, so it is enough to show one of them.
 checkers::SubjectRange first_of(checkers::SubjectRange range) {
     range.end = std::min(range.end, range.begin + 1);
     return range;
@@ -173,7 +173,8 @@ bool Focus::has_group(std::string_view group) const {
     return is_about_all_ || std::ranges::find(groups_, group) != groups_.end();
 }
 
-// Group events name the group in a field. Coordinator events list the group as a subject.
+// Returns true if the event is about a group in focus. Group events name the group in a field,
+// while coordinator events list the group as a subject, so we check both.
 bool Focus::is_about_group(std::size_t index) const {
     if (const auto group = log_.text(index, "group")) return has_group(*group);
     return std::ranges::any_of(log_.subjects_of(index), [&](const EventLog::Subject& subject) {

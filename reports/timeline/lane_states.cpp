@@ -44,9 +44,9 @@ public:
         : log_(sources.log), describer_(sources.describer), groups_(sources.groups), lanes_(lanes) {
         if (!sources.focus.partitions().empty()) partition_ = sources.focus.partitions().front();
         statuses_.resize(lanes.size());
-        // A process starts as down if the log contains its start. Otherwise the process was already
-        // up when the log began. A group always starts as down, because the log always contains the
-        // group's start.
+        // Set the initial state of each lane. A process is initially down if the log contains its
+        // start event. Otherwise the process started before the log began, and is up. A group's
+        // lane is always initially down, because the log always contains the group's start.
         for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
             statuses_[lane].down = lanes[lane].role == Timeline::Role::kGroup ||
                                    is_started_in_log(lanes[lane].process);
@@ -110,8 +110,8 @@ private:
         }
     }
 
-    // Updates the transaction lanes and the partition lanes. Such a lane goes down when the broker
-    // that serves it dies.
+    // Updates the lanes that represent a transaction coordinator or a partition leader. Such a lane
+    // is shown as down when the broker that currently has this role dies.
     void on_served(std::size_t index, std::string_view kind) {
         const std::string_view process = log_.process_of(index);
         if (kind == sim::ProcessDied::kName) {
@@ -181,7 +181,7 @@ private:
     std::size_t next_ = 0;  // The index of the next group period to process.
 };
 
-/// Collects the intervals of all lanes.
+/// Collects the ranges of rows in which each lane stays in one state.
 class Intervals {
 public:
     explicit Intervals(const Walk& walk, std::size_t lanes) : open_(lanes) {

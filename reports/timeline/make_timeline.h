@@ -18,7 +18,7 @@ struct TimelineOptions {
     std::vector<checkers::SubjectRange> subjects = {};
     std::optional<sim::Instant> from = std::nullopt;
     std::optional<sim::Instant> to = std::nullopt;  // Inclusive.
-    /// Shows all events of the window.
+    /// If true, the timeline shows every event in its time range, not only the important events.
     bool all = false;
     std::size_t rows_most = 60;   // The maximum number of rows on a page.
     std::size_t lanes_most = 12;  // Beyond this limit, the lanes with the fewest rows are dropped.

@@ -19,8 +19,9 @@ constexpr std::size_t kLookedAtMost = 2000;
 
 Messages::Messages(const EventLog& log, const Describer& describer)
     : log_(log), describer_(describer) {
-    // An excerpt of a long run may be missing the arrival of a message. Such a message must not be
-    // reported as lost.
+    // For a long run, the log contains only some events, so a message can appear lost because its
+    // arrival is missing. We therefore index only the messages that are known to have arrived or to
+    // have been lost.
     std::set<std::uint64_t> known_ends;
     if (log.outline()) known_ends = log.outline()->lost_messages;
     for (std::size_t i = 0; log.outline() && i < log.size(); ++i) {
@@ -108,7 +109,8 @@ void Messages::learn_znode_message(std::size_t sent, std::size_t received) {
 void Messages::learn_leader(std::size_t index) {
     const std::string_view process = log_.process_of(index);
     if (log_.is<model::ControllerActivated>(index)) {
-        // Brokers fetch metadata from the controller only in KRaft mode.
+        // Record the active controller only in KRaft mode. `controllers_` identifies the sender of
+        // metadata Fetch responses, and in ZooKeeper mode brokers do not fetch metadata.
         if (describer_.zookeeper().servers().empty()) controllers_.push_back({index, process});
         return;
     }
@@ -193,7 +195,8 @@ const Message* Messages::cause_of(std::size_t index) const {
         log_.text(index, &model::BatchAppended::origin) == "client") {
         return produce_request_of(index);
     }
-    // The offset in a follower's fetch can move the leader's high watermark.
+    // The leader moves the high watermark when a follower's Fetch request reports a higher offset.
+    // So we use that Fetch request as the cause, if there is one.
     if (kind == model::HighWatermarkMoved::kName || kind == model::ProduceCommitted::kName) {
         if (const auto update = follower_update_before(index)) return cause_of(*update);
     }
@@ -216,7 +219,8 @@ const Message* Messages::cause_by(const CauseRule& rule, std::size_t index) cons
     return last;
 }
 
-// Returns the sender that the rule expects, or std::nullopt if no process can be the sender.
+// Returns the sender that a message must have in order to cause the event `index`, according to
+// `rule`. Returns std::nullopt if no process can be the sender.
 std::optional<Messages::Sender> Messages::sender_by(const CauseRule& rule,
                                                     std::size_t index) const {
     Sender sender;

@@ -17,7 +17,9 @@ namespace assize::reports {
 
 /// A request or a response, reconstructed from the event log.
 struct Message {
-    std::uint64_t id;  // The frame id. A ZooKeeper message has a synthetic, unique id instead.
+    /// The id of the network frame that carried the message. A ZooKeeper message has no frame id in
+    /// the trace, so it gets a synthetic, unique id.
+    std::uint64_t id;
     std::size_t sent;  // The index of the event that sent the message.
     /// The index of the receive event. Empty if the message never arrived.
     std::optional<std::size_t> received = {};
@@ -40,10 +42,10 @@ public:
     /// Returns the message with this frame id, or null if the log does not contain the message.
     const Message* find(std::uint64_t frame) const;
 
-    /// Returns the message that caused an event, or null if no message did. The rules in
-    /// cause_rules.h say which API causes each kind of event. The cause is the last message of that
-    /// API that the event's process received. For an append, the batch's checksum identifies the
-    /// request.
+    /// Returns the message that caused an event, or null if no message did. The table in
+    /// cause_rules.cpp says which API causes each kind of event. The cause is the last message of
+    /// that API that the event's process received. As an exception, the Produce request that caused
+    /// an append is found by the batch's checksum.
     const Message* cause_of(std::size_t index) const;
     /// Returns the first `api` request that was sent shortly after the event `index`, by the same
     /// process. The receiver must be `to`, unless `to` is empty.
@@ -109,9 +111,8 @@ private:
     /// that they caused.
     std::map<std::size_t, Message> znode_messages_;
     Leaders controllers_;
-    /// The leaders of each partition as each process sees them, keyed by (process, partition). The
-    /// key with an empty process name holds the actual leaders, each from the time it began to
-    /// lead.
+    /// The history of each partition's leaders as each process sees it, keyed by (process,
+    /// partition). The key ("", partition) holds the brokers that actually led the partition.
     std::map<std::pair<std::string, std::string>, Leaders> leaders_;
 };
 

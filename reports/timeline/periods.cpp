@@ -28,8 +28,9 @@ Timeline::MarkKind mark_of(PeriodKind kind) {
     return Timeline::MarkKind::kOther;
 }
 
-// Returns true if the mark only repeats what the start of the period already shows. A mark for a
-// revoked partition is never redundant.
+// Returns true if the label `mark` only repeats what the start of `period` already shows. For
+// example, the label of an assignment repeats the start of the period in which the consumer owns
+// the partition. The label of a revocation is never redundant.
 bool says_less(const Timeline::Mark& mark, const Timeline::Period& period) {
     if (mark.kind != mark_of(period.kind)) return false;
     return period.kind != PeriodKind::kPartitions || mark.text.starts_with(kHas);
@@ -133,7 +134,8 @@ std::string text_below_head(const Timeline::Period& period) {
 void name_periods(Timeline& timeline) {
     for (const Timeline::Period& period : timeline.periods) {
         if (period.from == 0 && period.began < timeline.rows.front().event) {
-            // For a consumer, show its partitions in preference to its transaction.
+            // Only one period is named below the lane's heading. If a consumer both owns partitions
+            // and has an open transaction, name the partitions.
             std::string& first = timeline.lanes[period.lane].first;
             if (first.empty() || !is_of_transaction(period.kind)) first = text_below_head(period);
             continue;

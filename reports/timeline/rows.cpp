@@ -10,7 +10,7 @@ namespace assize::reports {
 
 namespace {
 
-/// Maps the area of a fault to the kind of mark that shows the fault.
+/// Maps a category of faults (FaultBegan::area) to the kind of label that shows such a fault.
 struct AreaMark {
     std::string_view area;
     Timeline::MarkKind mark;

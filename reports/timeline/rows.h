@@ -15,7 +15,8 @@ namespace assize::reports {
 /// The related, simultaneous events that form one row. The main event comes first.
 struct RowParts {
     std::vector<const Shown*> parts;
-    std::vector<sim::EventId> folded = {};  // Events that have no mark of their own.
+    /// The events that belong to this row, but get no label of their own.
+    std::vector<sim::EventId> folded = {};
 
     const Shown& main() const { return *parts.front(); }
     /// Returns the index of the row's last event.

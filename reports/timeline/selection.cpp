@@ -160,8 +160,9 @@ bool Selector::is_about_transaction(std::size_t index) const {
 Weight Selector::weight_of_records(std::size_t index, Weight weight) const {
     if (told_.is_opening(index)) return Weight::kHigh;
     if (!sources_.focus.is_about_records(index)) return Weight::kNone;
-    // Some events get a low weight because they do not explain the problem. Log events do not
-    // explain why a group repeats a record, and replication does not explain a torn transaction.
+    // Give a low weight to events that do not explain the problem. In a timeline about a consumer
+    // group, these are the events that name no group, such as appends. In a timeline about
+    // transactions, these are the events of followers.
     const bool is_aside = (shows_groups() && !sources_.log.text(index, "group")) ||
                           (shows_transactions() && sources_.messages.is_by_follower(index));
     return is_aside ? Weight::kLow : weight;
@@ -171,12 +172,13 @@ Weight Selector::weight_always(std::size_t index, Weight weight) const {
     const std::string_view kind = sources_.log.kind_of(index);
     if (kind == sim::ProcessStarted::kName && !is_restart(index)) return Weight::kNone;
     if (kind == sim::ProcessDied::kName && is_end_of_client(index)) return Weight::kNone;
-    // A rejected client keeps retrying, so show only the first rejection for each reason.
+    // Show the first rejection of a client for each reason. We do not show them all, because a
+    // rejected client keeps retrying.
     if (std::ranges::count(sources_.refusals, sources_.log[index].id,
                            &checkers::AccessRefusal::first))
         return Weight::kHigh;
-    // A fault of the plan already has fault_began and fault_ended events. Omit the events about
-    // network rules and disk faults, because they would show the same fault again.
+    // A fault of the plan already has fault_began and fault_ended events. Omit the simulated
+    // network's and disks' own events about the fault, because they would show it a second time.
     if (plan_tells_of_faults_ && is_of_the_world(kind)) return Weight::kNone;
     return weight;
 }
@@ -212,7 +214,8 @@ void Selector::choose(Selection& selection) const {
 
 // Adds the messages that the plan's faults dropped or delayed.
 void Selector::choose_struck_messages(Selection& selection) const {
-    std::set<std::uint64_t> told;  // The messages that are already shown with their effect.
+    // The ids of the messages that are already shown, because they caused a selected event.
+    std::set<std::uint64_t> told;
     for (Shown& shown : selection.events) {
         const Message* cause = sources_.messages.cause_of(shown.index);
         if (!cause || !sources_.messages.was_struck(*cause)) continue;
@@ -251,7 +254,8 @@ void Selector::choose_lost_messages(Selection& selection) const {
             participants.insert(sources_.log.process_of(shown.index));
     }
     participants.erase("");
-    std::map<MessageFlow, std::size_t> losing;  // Maps each flow to an index into `lost`.
+    // For each series of similar lost messages, the index of its first message in `lost`.
+    std::map<MessageFlow, std::size_t> losing;
     std::vector<Shown> lost;
     for (const Message& message : sources_.messages.all()) {
         if (message.sent < selection.begin || message.sent >= selection.end) continue;
@@ -265,7 +269,8 @@ void Selector::choose_lost_messages(Selection& selection) const {
             lost[before->second].repeat_at(message.sent);
         } else {
             losing.emplace(flow, lost.size());
-            // A message to a process that is down is always lost, so its loss gets a low weight.
+            // It is no surprise that a message to a process that is down is lost. Such a loss gets
+            // a low weight, so it is dropped first if the timeline is too long.
             const bool to_the_dead = sources_.messages.is_down(message.to, message.sent);
             lost.push_back({.index = message.sent,
                             .weight = to_the_dead ? Weight::kLow : Weight::kMiddle,
@@ -290,7 +295,8 @@ void Selector::add_causes(Selection& selection) const {
 // change of role or a witness step ends every such series.
 void Selector::fold_repeats(Selection& selection) const {
     std::vector<std::vector<Shown*>> all_series;
-    // For each process, the text of its last event and the index of its current series.
+    // For each process, the text of its last event, and the index in `all_series` of the series
+    // that this event belongs to.
     std::map<std::string_view, std::pair<std::string, std::size_t>> open;
     for (Shown& shown : selection.events) {
         if (shown.weight >= Weight::kMust) open.clear();
@@ -324,7 +330,7 @@ void Selector::make_room(Selection& selection) const {
         kinds[plain_name(sources_.log.kind_of(shown.index))] += 1;
     const auto musts = static_cast<std::size_t>(std::ranges::count_if(
         selection.events, [](const Shown& shown) { return shown.weight >= Weight::kMust; }));
-    // If the timeline needs several pages anyway, keep all events of Weight::kHigh.
+    // If the mandatory events alone need more than one page, also keep all events of Weight::kHigh.
     const bool several_pages = musts > options_.rows_most;
     for (const Weight weight : {Weight::kLow, Weight::kMiddle, Weight::kHigh}) {
         if (selection.events.size() <= options_.rows_most) break;
@@ -344,8 +350,8 @@ void Selector::make_room(Selection& selection) const {
                     counted(static_cast<std::int64_t>(before - selection.events.size()), counts)));
 }
 
-// Keeps only `room` events of this weight. The events that are nearest to a more important event
-// are kept.
+// Drops events of this weight until at most `room` of them remain. We keep the events that are
+// nearest to a witness event or, if there is no witness, to an event of a higher weight.
 void Selector::keep_nearest(Selection& selection, Weight weight, std::size_t room) const {
     std::vector<std::size_t> anchors;
     for (const Shown& shown : selection.events) {
@@ -358,7 +364,7 @@ void Selector::keep_nearest(Selection& selection, Weight weight, std::size_t roo
         if (next != anchors.begin()) least = std::min(least, index - *std::prev(next));
         return least;
     };
-    // Pairs of (distance, event index).
+    // The events of this weight, as pairs of (distance to the nearest anchor, event index).
     std::vector<std::pair<std::size_t, std::size_t>> candidates;
     for (const Shown& shown : selection.events) {
         if (shown.weight == weight) candidates.emplace_back(distance(shown.index), shown.index);

@@ -17,8 +17,9 @@ namespace assize::reports {
 struct Shown {
     std::size_t index;  // The event's index in the log.
     Weight weight;
-    std::optional<int> step = {};    // The witness step number, starting at 1.
-    std::string role = {};           // The event's role in the witness.
+    std::optional<int> step = {};  // The witness step number, starting at 1.
+    /// If the event is in the witness of a violation, this text says why the event matters.
+    std::string role = {};
     const Message* cause = nullptr;  // The message from another process that caused the event.
     const Message* lost = nullptr;   // Set if the event sent a message that never arrived.
     std::int64_t alike = 1;          // The number of equal events that this entry represents.

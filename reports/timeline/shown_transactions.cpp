@@ -20,7 +20,8 @@ ShownTransactions::ShownTransactions(const TimelineSources& sources,
 
 void ShownTransactions::learn_spans() {
     using Period = TransactionHistory::Period;
-    // Keyed by transactional id.
+    // For each transactional id, its latest transaction: the index in `spans_`, and the first
+    // period.
     std::map<std::string_view, std::pair<std::size_t, const Period*>> last;
     for (const Period& period : sources_.transactions.periods()) {
         const bool is_ours = period.party == TransactionHistory::Party::kProducer &&

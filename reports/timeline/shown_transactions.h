@@ -8,14 +8,14 @@
 
 namespace assize::reports {
 
-/// The transactions that a timeline shows. A transaction in focus is shown if it contains a step of
-/// the witness. If there is no witness, all transactions in focus are shown.
-/// A delayed request can add a transaction. For example, a producer sends EndTxn for transaction 1,
-/// and the request arrives during transaction 2. If transaction 2 is shown, transaction 1 is shown
-/// too.
+/// Decides which of the transactions in focus (see Focus) a timeline shows. A transaction is shown
+/// if it contains a witness event. If there is no witness, all of them are shown.
+/// A transaction is also shown if one of its requests arrives during a shown transaction. For
+/// example, a producer's EndTxn for transaction 1 is delayed, and arrives during transaction 2.
 /// Units: positions are event indexes.
 class ShownTransactions {
 public:
+    /// `steps` holds the indexes of the witness events.
     /// Requires: `sources` outlives this object, and `steps` is sorted.
     ShownTransactions(const TimelineSources& sources, const std::vector<std::size_t>& steps);
 
@@ -25,12 +25,13 @@ public:
     /// Returns true for the event that writes a transaction's first record in a partition. Also
     /// returns true for the first event in which the transaction holds back the last stable offset.
     bool is_opening(std::size_t index) const { return openings_.contains(index); }
-    /// Returns the start of the earliest shown transaction, or `first` if `first` is earlier.
+    /// Returns the smaller of two event indexes: `first`, and the start of the earliest shown
+    /// transaction.
     std::size_t begin(std::size_t first) const;
 
 private:
-    /// The events from the start of one transaction to the start of the next transaction with the
-    /// same transactional id.
+    /// The range of events that belongs to one transaction. It lasts from the transaction's start
+    /// until the next transaction with the same transactional id starts.
     struct Span {
         std::size_t begin;
         /// The event at which the producer asked to end the transaction, or `end` if it never

@@ -15,7 +15,8 @@ namespace assize::reports {
 /// The information about a run that is shared by all code that builds a timeline. The log, the
 /// describer and the verdict must outlive this object.
 struct TimelineSources {
-    /// If `subjects` is empty, the timeline is about the verdict's main guarantee.
+    /// `subjects` says what the timeline is about, such as some records or a group. If the list is
+    /// empty, the timeline is about the verdict's main guarantee.
     TimelineSources(const EventLog& events, const Describer& of_events,
                     const checkers::Verdict& verdict,
                     const std::vector<checkers::SubjectRange>& subjects = {})

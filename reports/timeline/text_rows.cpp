@@ -14,7 +14,7 @@ constexpr std::size_t kLaneWidthLeast = 5;
 constexpr std::size_t kLaneWidthMost = 16;
 constexpr std::size_t kBesideLanes = 30;
 
-// The number of columns between two lanes that an arrow uses for its two ends and a space.
+// The columns between two lanes that an arrow's text cannot use: the arrow's two ends and a space.
 constexpr std::size_t kAroundWords = 3;
 // Text is not truncated to fewer columns than this, because it would be unreadable.
 constexpr std::size_t kWordsLeast = 6;
@@ -170,7 +170,8 @@ std::string TextRows::lines_below(std::size_t row, const Below& below) const {
             line.write(layout_.column(*(*mark)->lane) + 2, (*mark)->text, end, glyphs_.cut_short);
         line.put(end_of_marks, U' ');
     }
-    // Notes go to the right of the marks if they fit, and otherwise on the following lines.
+    // The row's margin note goes to the right of the event labels. Text that does not fit on this
+    // line continues on the following lines.
     const std::size_t least = TextLayout::kLanes + 2;
     std::vector<std::string> said = wrapped(below.margin, layout_.width - least);
     const auto column_of = [&](const std::string& words) {

@@ -16,6 +16,8 @@ namespace assize::reports {
 ///
 ///     2110.420 ~12   |          |          # +@41                (2) the promise
 ///     time     folds lanes ...                                   notes
+///
+/// The "folds" column gives the number of events that were omitted before the row, here 12.
 struct TextLayout {
     static constexpr std::size_t kTimeEnd = 10;
     static constexpr std::size_t kFolds = 11;
@@ -44,8 +46,9 @@ public:
 private:
     /// Records how the arrows in a row affect the row's marks. Both vectors are indexed by lane.
     struct Told {
-        std::vector<bool> words;  // True if the arrow already shows the mark's text.
-        /// The number of columns by which the mark moves to the right.
+        /// True if the text of the lane's event is already written inside an arrow.
+        std::vector<bool> words;
+        /// The number of columns by which the text of the lane's event moves to the right.
         std::vector<std::size_t> shift;
     };
     std::string first_periods() const;

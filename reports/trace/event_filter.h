@@ -14,8 +14,10 @@ namespace assize::reports {
 struct EventFilter {
     std::vector<std::string> kinds = {};      // The accepted event kinds. Empty accepts all.
     std::vector<std::string> processes = {};  // The accepted processes. Empty accepts all.
-    std::string about = {};  // The name of a subject, such as "orders-0". Empty accepts all.
-    std::optional<std::int64_t> offset = {};  // An offset that the event's subject must include.
+    /// If not empty, an event must be about the subject with this name, such as "orders-0".
+    std::string about = {};
+    /// If set, the offset range that an event is about must include this offset.
+    std::optional<std::int64_t> offset = {};
     std::optional<sim::Instant> from = {};
     std::optional<sim::Instant> to = {};  // Inclusive.
     bool changed = false;                 // If true, only events that changed some state match.

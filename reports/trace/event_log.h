@@ -66,8 +66,11 @@ public:
         sim::EventId id;
         sim::Instant at;
         Name kind;
-        std::optional<Name> process;  // Empty for events of a host or of the network.
-        std::uint32_t incarnation;    // 0 if there is no process.
+        /// The process that emitted the event. It is std::nullopt for events of a host or the
+        /// network.
+        std::optional<Name> process;
+        /// Distinguishes the restarts of the process. It is 0 if the event has no process.
+        std::uint32_t incarnation;
         bool changed;
         std::optional<std::uint64_t> message;
     };
@@ -75,7 +78,9 @@ public:
     /// The trace that the events were read from.
     struct Origin {
         std::filesystem::path file = {};
-        std::shared_ptr<const RunOutline> outline = {};  // Null unless the run is long.
+        /// A summary of the whole run. It is set only for a long run, whose log has only some
+        /// events.
+        std::shared_ptr<const RunOutline> outline = {};
         std::shared_ptr<const void> owner = {};  // Keeps a temporary trace file from being deleted.
     };
     const Origin& origin() const { return origin_; }
@@ -135,7 +140,8 @@ public:
 private:
     struct Row {
         Event event;
-        /// These are start indexes. Each range ends where the next event's range starts.
+        /// The indexes of the event's first field, first subject and first cause in the log's
+        /// shared vectors. The event's entries end where the next event's entries start.
         std::uint32_t first_field;
         std::uint32_t first_subject;
         std::uint32_t first_cause;

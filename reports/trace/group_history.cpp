@@ -33,7 +33,7 @@ NumberedPartition numbered(std::string_view partition) {
     return {partition.substr(0, dash), number};
 }
 
-// Sorts "orders-2" before "orders-10".
+// Compares two partition names by topic and then by number, so "orders-2" precedes "orders-10".
 bool comes_before(std::string_view a, std::string_view b) {
     const NumberedPartition one = numbered(a);
     const NumberedPartition other = numbered(b);
@@ -59,9 +59,9 @@ void GroupHistory::take(std::size_t index) {
             log_.text(index, &model::ConsumerRebalanceBegan::group).value_or("");
     } else if (log_.is<model::GroupMemberAdded, model::MemberAssigned, model::OffsetCommitted,
                        model::CommittedOffsetFetched>(index)) {
-        // A negative coordinator epoch means that the event comes from the operator, not from a
-        // coordinator. The operator reports committed offsets if the trace has no events from
-        // nodes.
+        // If the trace has no events from nodes, the simulated administrator reports the committed
+        // offsets, with a negative coordinator epoch. Ignore such events, because they do not tell
+        // us which broker is the coordinator.
         if (log_.number(index, &model::OffsetCommitted::coordinator_epoch).value_or(0) < 0) return;
         on_served(log_.text(index, &model::OffsetCommitted::group).value_or(""), index);
     }
@@ -152,8 +152,9 @@ void GroupHistory::hold(std::string_view process, std::size_t index,
             last.partitions = std::move(partitions);
             return;
         }
-        // If the holding started at this same instant, make its range of events empty. This happens
-        // when a consumer loses several partitions at once, one event after the other.
+        // End the consumer's current Holding. If it started at this same instant, make its range
+        // empty, so that finish() removes it. This happens when a consumer loses several partitions
+        // at once, because each partition has its own event.
         last.to = log_[last.from].at == log_[index].at ? last.from : index;
         open_holdings_.erase(open);
     }

@@ -65,9 +65,9 @@ private:
     const EventLog& log_;
     std::vector<Period> periods_;
     std::vector<Holding> holdings_;
-    /// Maps each group to the index of its current period.
+    /// Maps each group to the index of its current entry in `periods_`.
     std::map<std::string_view, std::size_t> open_periods_;
-    /// Maps each process to the index of its current holding.
+    /// Maps each consumer process to the index of its current entry in `holdings_`.
     std::map<std::string_view, std::size_t> open_holdings_;
     /// Maps each group to its coordinator process.
     std::map<std::string_view, std::string_view> coordinators_;

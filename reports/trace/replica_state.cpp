@@ -26,7 +26,8 @@ bool ReplicaHistory::is_about_it(std::size_t index) const {
 }
 
 void ReplicaHistory::take(std::size_t index) {
-    // Forget both offsets, because the missing events may have changed them.
+    // If the log omits events before this event, they may have changed the log end offset and the
+    // high watermark. Both values are then unknown.
     if (index > 0 && log_.missing_between(index - 1, index) > 0) {
         state_.log_end.reset();
         state_.high_watermark.reset();

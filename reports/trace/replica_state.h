@@ -22,7 +22,8 @@ struct ReplicaState {
     bool operator==(const ReplicaState&) const = default;
 };
 
-/// A change that an event made, such as "log end" from "42" to "41". An unknown value is empty.
+/// A change of a replica's state. For example, "log end" changed from "42" to "41". `before` or
+/// `after` is an empty string if that value is unknown.
 struct StateChange {
     std::string what;
     std::string before;

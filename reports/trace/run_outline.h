@@ -14,7 +14,8 @@ namespace assize::reports {
 /// events. The outline is collected during the run (reports/outline), and its size does not grow
 /// with the number of events.
 struct RunOutline {
-    /// The values of one line of a plot, one for each `step_ns` from the start of the run.
+    /// The values of one line of a plot. Value i belongs to the i-th time step of the run, and each
+    /// time step is `step_ns` long.
     using Line = std::vector<std::int64_t>;
     static constexpr std::int64_t kNoValue = -1;
 

@@ -9,7 +9,7 @@
 
 namespace assize::reports {
 
-/// The size of a run.
+/// The counts and durations that describe how large a run was.
 struct RunStats {
     std::int64_t events = 0;  // The number of events in the trace.
     std::int64_t virtual_ns = 0;
@@ -22,15 +22,16 @@ struct RunStats {
     bool operator==(const RunStats&) const = default;
 };
 
-/// Whether the run was repeated with the same result.
+/// kChecked means that the run was executed a second time and gave the same result.
 enum class Determinism : std::uint8_t { kNotChecked, kChecked };
 
 /// Describes the real Kafka cluster that a run used. Such a run cannot be replayed.
 struct RealTarget {
-    std::string version = {};        // The Kafka version, such as "4.4.0".
-    std::string java = {};           // The Java version, such as "17.0.15".
-    std::int64_t nodes_cpu_ns = 0;   // The CPU time of all JVMs.
-    std::int64_t assize_cpu_ns = 0;  // The CPU time of the proxy, the clients and the checkers.
+    std::string version = {};       // The Kafka version, such as "4.4.0".
+    std::string java = {};          // The Java version, such as "17.0.15".
+    std::int64_t nodes_cpu_ns = 0;  // The CPU time of all JVMs.
+    /// The CPU time of Assize itself, which runs the network proxy, the clients and the checkers.
+    std::int64_t assize_cpu_ns = 0;
 };
 
 /// Everything that reports need to know about a run, apart from its events. The content is the same
@@ -46,7 +47,8 @@ struct RunSummary {
     std::string cluster = {};  // For example, "3 brokers, 3 controllers".
     /// The kinds of faults in the plan, such as "crash, cut". Empty if the plan has no faults.
     std::string faults = {};
-    std::string bug = {};  // The name of the planted bug, if any.
+    /// The name of the bug that was switched on in the simulated cluster with --bug, if any.
+    std::string bug = {};
     RunStats stats = {};
     std::uint64_t trace_hash = 0;
     /// The output folder, such as "out/leader_crash-1". Empty if no folder is kept.
@@ -60,7 +62,7 @@ struct RunSummary {
     bool stopped_early = false;
     checkers::Verdict verdict;
     /// The one-based numbers of the faults that started and had an effect. Set only for scenarios
-    /// that have an [app] table.
+    /// that test a real application (see the scenario's [app] table).
     std::vector<std::int64_t> faults_fired = {};
     std::optional<RealTarget> target = std::nullopt;  // Empty if the run was simulated.
     bool completed = true;                            // False if a limit or a signal ended the run.
@@ -68,7 +70,7 @@ struct RunSummary {
     /// plan. An empty list means that the headline also occurs without faults. std::nullopt means
     /// that the needed faults are unknown.
     std::optional<std::vector<std::int64_t>> needed_faults = std::nullopt;
-    /// The exit code of the command, if this run decides it. It is not written to files.
+    /// The exit code of the command, if it depends on this run alone. It is not written to files.
     std::optional<int> exit_code = std::nullopt;
 
     /// Returns text such as "real Kafka 4.4.0", or an empty string for a simulated run.

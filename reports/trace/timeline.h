@@ -30,14 +30,15 @@ struct Timeline {
         kZooKeeper,
         kBroker,
         kGroup,
-        kTransaction,  // The coordinator of a transactional id.
-        kPartition,    // The leader of a partition, whichever broker that is.
+        /// The lane shows the coordinator of a transactional id, whichever broker that is.
+        kTransaction,
+        kPartition,  // The lane shows the leader of a partition, whichever broker that is.
         kOther,
     };
     struct Lane {
-        /// The process name from the trace, such as "broker-1". A lane that is not a process has a
-        /// name such as "group billing", "transaction ledger" or "partition orders-0". The name is
-        /// empty for kOther, which is the network.
+        /// The process name from the trace, such as "broker-1". A lane that shows a role instead of
+        /// a process has a name such as "group billing", "transaction my-id" or "partition
+        /// orders-0".
         std::string process;
         std::string name;  // The lane's heading, such as "broker-1".
         Role role;
@@ -50,8 +51,9 @@ struct Timeline {
         sim::Instant at;
         sim::EventId event;            // The main event, for `assize show`.
         std::optional<int> step = {};  // The witness step number, starting at 1.
-        std::string note = {};         // The text in the margin.
-        bool violation = false;        // True for the witness step that violates the guarantee.
+        /// The text that is written in the margin, to the right of the lanes.
+        std::string note = {};
+        bool violation = false;  // True for the witness step that violates the guarantee.
         std::vector<sim::EventId> more = {};  // The other events of the row.
     };
 
@@ -63,42 +65,42 @@ struct Timeline {
         kLog,            // Any other log event, such as a load, a creation, a flush or retention.
         kIsr,            // An ISR was proposed, committed, rejected, or decided by the controller.
         kLeader,         // A leader of a partition was chosen, or took over.
-        kFollower,       // A replica became a follower, or stopped.
+        kFollower,       // A replica became a follower, or was stopped.
         kElection,       // An election of the active controller.
         /// Any other controller decision, such as fencing, or a topic or config change.
         kController,
         kCrash,  // A process crashed, or its host lost power.
-        kStop,   // A process shut down cleanly, or started to shut down.
+        kStop,   // A process began or completed a clean shutdown.
         kRestart,
         kPause,
         kResume,
         kDiskFault,
         kClockFault,
         kNetworkFault,  // A fault of the network, or its effect on a connection.
-        kFault,         // Any other fault of the plan, or an operator action.
+        kFault,         // Any other fault of the plan, or an action of the simulated administrator.
         kRepair,        // A fault ended.
         kPhase,         // The run entered its next phase.
-        kSend,          // A user gave a record to a producer, or the producer sent it.
-        kPromise,       // A client learned that a record was written.
-        kRefusal,       // A client learned that a request failed.
-        kUnknown,       // A client learned that a request may have failed.
-        kDelivery,      // A consumer returned a record to its user, or read past its offset.
-        kProcessing,    // The application of a consumer group processed a record.
-        kCommit,        // A group's offset was committed, removed or fetched.
-        kGroup,         // A group's members, generation or coordinator changed.
-        kRebalance,     // A rebalance started.
-        kAssignment,    // A partition was assigned to a consumer, or revoked.
-        kTransaction,   // A transaction started, or a broker learned about it.
-        kMarker,        // A transaction was decided, or its marker was written.
-        kMessage,       // One end of a message whose other end is in another row.
-        kConnection,    // Any other network event.
-        kFile,          // Any other disk event.
-        kViolation,     // The event that violates the guarantee.
+        kSend,      // An application gave a record to a producer, or the producer sent the record.
+        kPromise,   // A client learned that a record was written.
+        kRefusal,   // A client learned that a request failed.
+        kUnknown,   // A request ended, but the client does not know whether it took effect.
+        kDelivery,  // A consumer returned a record to its user, or read past its offset.
+        kProcessing,   // The application of a consumer group processed a record.
+        kCommit,       // A group's offset was committed, removed or fetched.
+        kGroup,        // A group's members, generation or coordinator changed.
+        kRebalance,    // A rebalance started.
+        kAssignment,   // A partition was assigned to a consumer, or revoked.
+        kTransaction,  // A transaction started, or a broker learned about it.
+        kMarker,       // A transaction was decided, or its marker was written.
+        kMessage,      // One end of a message whose other end is in another row.
+        kConnection,   // Any other network event.
+        kFile,         // Any other disk event.
+        kViolation,    // The event that violates the guarantee.
         kOther,
     };
     struct Mark {
         RowIndex row;
-        /// Empty if the mark applies to all lanes, or to the network.
+        /// The mark's lane, or std::nullopt if the mark applies to all lanes or to the network.
         std::optional<LaneIndex> lane;
         MarkKind kind;
         std::string text;  // A short label, such as "appends @41", "ISR {1}" or "crash".
@@ -120,14 +122,14 @@ struct Timeline {
         /// comes between the send and the arrival.
         RowIndex to_row;
         LaneIndex to_lane;
-        std::string label;  // "Produce x=41 acks=all"
+        std::string label;  // For example, "Produce x=41 acks=all".
         Fate fate;
         sim::Instant sent_at;
-        /// For a lost message, this is the time at which it was lost or sent.
+        /// The time of the arrival. For a lost message, this equals `sent_at`.
         sim::Instant arrived_at;
         sim::EventId sent;
         std::optional<sim::EventId> arrived;
-        std::optional<std::uint64_t> message = {};  // The frame's id.
+        std::optional<std::uint64_t> message = {};  // The message's id (Message::id).
         /// The number of consecutive equal messages. It is shown as, for example, "6 times".
         std::int64_t count = 1;
     };
@@ -141,7 +143,7 @@ struct Timeline {
         kOutOfSync,  // A replica that is not in the ISR.
         kUp,         // A client, a controller, or a broker without a replica.
         kActive,     // The active controller.
-        kOwner,      // A consumer that reads the partition for its group.
+        kOwner,      // A consumer to which its group has assigned the timeline's partition.
         kRebalance,  // A group between two generations.
         kPaused,
         kDown,
@@ -151,7 +153,8 @@ struct Timeline {
         RowIndex from;
         RowIndex to;
         LaneStateKind state;
-        /// The event that started this state. Empty if the lane was in this state from the start.
+        /// The event that started this state, or std::nullopt if the lane had this state from the
+        /// start.
         std::optional<sim::EventId> since = {};
     };
 
@@ -164,7 +167,7 @@ struct Timeline {
         MarkKind kind;
         std::string text;  // "partition {broker-1} | {broker-2 broker-3}"
         sim::EventId began;
-        /// Empty if the fault is still active at the end of the timeline.
+        /// The event that ended the fault, or std::nullopt if the fault outlasts the timeline.
         std::optional<sim::EventId> ended;
     };
 
@@ -175,7 +178,7 @@ struct Timeline {
         kRebalance,   // A group is rebalancing.
         kPartitions,  // A consumer owns partitions.
         kController,  // A broker in ZooKeeper mode believes that it is the controller.
-        kOpen,        // A transaction is open, and this lane never learns its outcome.
+        kOpen,  // A transaction is open, and this lane's process or role never learns the outcome.
         kCommitted,   // A transaction is open, and will be committed.
         kAborted,     // A transaction is open, and will be aborted.
         kCommitting,  // A commit has been requested or decided, but is not complete.

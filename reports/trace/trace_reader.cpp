@@ -28,7 +28,8 @@ using Read = tl::expected<void, TraceReadError>;
 class LineReader {
 public:
     using Wanted = std::function<bool(std::uint64_t)>;
-    /// A line's number equals the id of its event. If `wanted` is empty, all lines are read.
+    /// `wanted` is called with the id of each line's event, and says whether to read the line. If
+    /// `wanted` is an empty function, all lines are read.
     LineReader(EventLog& log, std::int64_t lines_before, Wanted wanted)
         : log_(log), wanted_(std::move(wanted)), line_(lines_before) {}
 
@@ -54,7 +55,8 @@ private:
     using Type = EventLog::Value::Type;
     static constexpr EventLog::Value kNoValue{Type::kNothing, 0};
 
-    /// A parsed sim::EventRun, which encodes several similar events in one line.
+    /// A parsed sim::EventRun. An EventRun stores a series of similar events in one line of the
+    /// file.
     struct Run {
         std::int64_t count = 0;
         std::vector<EventLog::Name> counting;
@@ -116,7 +118,8 @@ private:
         return run;
     }
 
-    /// Expands a sim::EventRun, and adds the wanted events that follow its first event.
+    /// Adds the second and later events of a sim::EventRun (a series of events that is stored in
+    /// one line) to the log. Events that `wanted_` rejects are skipped.
     /// Requires: the first event of the EventRun is the last event in the log.
     Read add_rest_of(const Run& run) {
         if (run.count < 2 || run.count > sim::EventRun::kEventsMost ||
@@ -361,7 +364,9 @@ private:
     LineReader lines_;
     LineBuffer text_;
     std::unique_ptr<ZSTD_DCtx, FreeUnpacker> unpacker_{ZSTD_createDCtx()};
-    std::size_t left_ = 1;  // This is 0 when the compressed data has ended cleanly.
+    // The last result of ZSTD_decompressStream(). It is 0 if the data so far ends with a complete
+    // zstd frame.
+    std::size_t left_ = 1;
 };
 
 }  // namespace

@@ -47,7 +47,8 @@ public:
     static tl::expected<TraceFrames, TraceReadError> open(const std::filesystem::path& path);
 
     const std::vector<Frame>& frames() const { return frames_; }
-    /// Returns the compressed bytes of a frame. Frames with equal bytes have equal events.
+    /// Returns the compressed bytes of one frame of the trace file. If two frames have the same
+    /// bytes, they contain the same events.
     std::string bytes_of(std::size_t frame);
     /// Parses one frame, and returns the events for whose ids `wanted` returns true. The first
     /// event of each sim::EventRun is always included. If `wanted` is empty, all events are

@@ -13,9 +13,9 @@
 
 namespace assize::reports {
 
-/// The history of the transactions in a log, as each party sees them. The parties are the producer,
-/// the coordinator, the partitions that were written to, and the groups whose offsets are in the
-/// transaction. A transaction is torn if two parties disagree about its outcome.
+/// The history of the transactions in an event log, as each party sees them. The parties are the
+/// producer, the coordinator, the partitions that were written to, and the groups whose offsets are
+/// in the transaction. The parties can disagree about the outcome (a "torn" transaction).
 /// Units: positions are event indexes. Ranges are half-open. A range that never ended has
 /// log.size() as its end.
 /// Invariant: the periods of one party and one transactional id are sorted and do not overlap.
@@ -24,7 +24,7 @@ class TransactionHistory {
 public:
     enum class Party : std::uint8_t { kProducer, kCoordinator, kPartition, kGroup };
     enum class Phase : std::uint8_t {
-        kOpen,        // The transaction is open, and the party never learns its outcome.
+        kOpen,        // The transaction is open, and this party never learns how it ends.
         kCommitted,   // The transaction is open, and will be committed.
         kAborted,     // The transaction is open, and will be aborted.
         kCommitting,  // A commit has been requested or decided, but is not complete.
@@ -58,10 +58,12 @@ private:
         std::string_view transactional_id;
         auto operator<=>(const Key&) const = default;
     };
-    /// A transaction that has not ended. `first` and `ending` are indexes into `periods_`.
+    /// A transaction that has not ended yet. `first` is the index of its first period in
+    /// `periods_`.
     struct Open {
         std::size_t first;
-        /// The period in which the transaction is committing or aborting.
+        /// The index in `periods_` of the committing or aborting period, once that period has
+        /// begun.
         std::optional<std::size_t> ending = {};
         std::int64_t offset = 0;  // The offset of the transaction's first record in the partition.
     };

@@ -51,7 +51,7 @@ private:
     std::map<std::size_t, std::size_t> sendings_;
 };
 
-/// Returns "controller e2".
+/// Returns a label with the controller epoch, such as "controller e2" for epoch 2.
 std::string period_in_words(const ZooKeeperHistory::ControllerPeriod& period);
 
 }  // namespace assize::reports

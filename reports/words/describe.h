@@ -15,9 +15,9 @@
 
 namespace assize::reports {
 
-/// Shortens `role`, the text that says why an event is part of a witness. The role is shown next to
-/// the event's process (`who`) and description (`line`), so the process name is removed from it.
-/// The result is empty if the role only repeats the description.
+/// Shortens `role`, a text that says how an event helps to explain a violation. A report shows this
+/// text next to the event's process name (`who`) and description (`line`), so the process name is
+/// removed from the text. Returns an empty string if `role` only repeats `line`.
 std::string role_beside(std::string_view role, std::string_view who, std::string_view line);
 
 /// Describes individual events in plain words. If an event's kind has no template (EventWords), its
@@ -53,7 +53,8 @@ public:
     /// Returns the last FaultBegan event before `index` that has the same fault number, if any.
     std::optional<std::size_t> start_of_fault(std::size_t index) const;
 
-    /// Returns the text for a placeholder of EventWords, or std::nullopt if its field has no value.
+    /// Returns the text that replaces a template placeholder, such as {leader:node}, for the event
+    /// at `index`. Returns std::nullopt if the event has no value for the placeholder.
     std::optional<std::string> place(std::string_view place, std::size_t index) const;
     /// Returns true if the flag of that name is set.
     bool flag(FieldName field, std::size_t index) const;
@@ -79,7 +80,8 @@ private:
     std::map<std::int64_t, std::string> nodes_;
     std::map<std::int64_t, std::string> hosts_;
     const EventWordsTable words_;
-    /// The indexes of the events that report the leader and the ISR in each view.
+    /// For each process and partition, the indexes of the events in which the process reports the
+    /// partition's leader and ISR.
     std::map<View, std::vector<std::size_t>> changes_;
 };
 

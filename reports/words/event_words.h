@@ -28,9 +28,9 @@ enum class Scope : std::uint8_t {
     kPartition,    // Events about the partition that the timeline is about.
     kRecords,      // Events about the records or sends that the timeline is about.
     kGroup,        // Events about the consumer group that the timeline is about.
-    kOwnership,    // Events about which member of that group owns the partition.
-    kTransaction,  // Events about the transactional ids that were explicitly named.
-    kProducer,     // Like kTransaction, but includes all transactional ids if none was named.
+    kOwnership,    // Events about which group member owns the timeline's partition.
+    kTransaction,  // Events about the transactions that the timeline shows (ShownTransactions).
+    kProducer,     // Events about the timeline's transactional ids, in any transaction.
 };
 
 /// The wording and the appearance of one kind of event. The terminal output, the pictures and the
@@ -67,7 +67,8 @@ struct EventWords {
     /// The conditions for this row, in the form "field=value" and joined by "&". A value that ends
     /// in "*" matches as a prefix. An empty string always matches.
     std::string_view when;
-    /// The text that follows the process name. If empty, the next matching row's sentence is used.
+    /// The template for the text that follows the process name. If this string is empty, the
+    /// sentence comes from the next table row that matches the event.
     std::string_view sentence;
     /// A label that is short enough to fit on a lane. If empty, the kind's name is used.
     std::string_view lane;

@@ -28,20 +28,23 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& 
             .caveat = caveat};
 }
 
-/// Returns true for a violation that a search looks for, whether or not it fails the run.
+/// Returns true if `limits` makes this violation a failure, whether or not `assize run` would fail
+/// because of the violation.
 bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& limits) {
     using enum checkers::CaveatChoice;
     if (limits.judged == Judged::kAsRun) return false;
     checkers::CaveatPolicy policy = limits.caveats;
     if (limits.judged == Judged::kAll) policy.allows_all = false;
-    // Ask the policy instead of using property.choice. That member also reflects the caveats that
-    // the plan expects, but a search must ignore the plan's expectations.
+    // Ask the policy whether the violation's known cause (caveat) is allowed. Do not use
+    // property.choice, because it also reflects the caveats that the plan expects, and this
+    // function must ignore the plan's expectations.
     const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
     if (choice != kNone) return choice == kDenied;
     return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
                                              property.promise == checkers::Promise::kPromised);
 }
 
+/// Converts an objection, which is one reason why a run fails, to a Failure.
 /// Requires: The objection is not about a violated guarantee.
 Failure failure_of(const checkers::Objection& objection) {
     if (const checkers::LimitVerdict* limit = objection.limit) {
@@ -104,8 +107,8 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     }
     if (!outcome.failures.empty()) return end(kViolated);
     if (result.interrupted) return end(kOverLimit, "it was interrupted");
-    // The plan may expect a violation that did not occur. Such a run does not count as a failure in
-    // a search.
+    // The run has no failure, so it is either inconclusive or has passed. This includes a run whose
+    // plan expects a violation that did not occur, unless Judged::kAsRun made that a failure.
     const std::string why = checkers::why_undecided(result.verdict);
     end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
 }

@@ -12,8 +12,8 @@
 
 namespace assize::scenarios {
 
-/// Selects what counts as a failure of a run. A search for a known failure must see that failure
-/// even if the plan expects it.
+/// Selects what counts as a failure of a run. `assize run` accepts a violation that the plan
+/// expects. A tool that tries to reproduce the violation must count it as a failure instead.
 enum class Judged : std::uint8_t {
     kAsRun,  // Whatever makes `assize run` fail (see checkers::objections_to()).
     /// Like kAsRun, with two differences. A violation of a promised guarantee is a failure even if
@@ -33,11 +33,12 @@ struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
     sim::Duration max_time = sim::Duration::seconds(1'800);  // The limit in virtual time.
     Judged judged = Judged::kPromises;
-    /// Decides whether a violation with a known cause (a caveat) is a failure. A caveat that is
-    /// listed by its id is handled as listed, whatever `judged` says. With Judged::kAll,
-    /// `allows_all` is ignored.
+    /// Decides whether a violation with a known cause (a caveat) is a failure. A caveat in
+    /// `caveats.denied` is a failure, and a caveat in `caveats.allowed` is not, whatever `judged`
+    /// says. With Judged::kAll, `caveats.allows_all` is ignored.
     checkers::CaveatPolicy caveats = {.allows_all = true};
-    bool strict = false;  // See Verdict::is_strict.
+    /// True with --strict. An impact on users then fails the run even if no guarantee is violated.
+    bool strict = false;
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;

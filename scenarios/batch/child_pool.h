@@ -22,7 +22,8 @@ public:
 
     struct Ended {
         std::uint64_t job;
-        std::optional<int> exit_status;  // Empty if the program was killed at its time limit.
+        /// The program's exit status, or std::nullopt if the program was killed at its time limit.
+        std::optional<int> exit_status;
         std::int64_t wall_ns;
     };
 

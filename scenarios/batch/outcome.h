@@ -18,14 +18,16 @@ struct Failure {
     /// What failed, such as "durability.acked-survives", "limit.write_outage", "impact.skipped",
     /// "crash" or "internal-error".
     std::string property;
-    /// The property followed by a hash of the events that explain the violation, such as
-    /// "durability.acked-survives-7b3e01c2". If the cause is known, the caveat replaces the hash.
+    /// Identifies the kind of failure. It consists of `property` and a hash of the events that
+    /// explain the violation, such as "durability.acked-survives-7b3e01c2". If the violation has a
+    /// known cause, the id of that cause replaces the hash.
     std::string signature;
     std::string summary = {};  // One sentence, taken from the verdict.
     std::string expected = {};
     std::string observed = {};
     std::string unpromised = {};  // Why the guarantee was not promised. Empty if it was promised.
-    std::string caveat = {};      // The id of the known cause. Empty if the cause is unknown.
+    /// The id of the violation's known cause, or "" if the cause is unknown.
+    std::string caveat = {};
     bool operator==(const Failure&) const = default;
 };
 
@@ -49,14 +51,18 @@ struct Outcome {
     std::vector<Failure> failures = {};    // The most important failure comes first.
     std::vector<std::string> probes = {};  // The coverage probes that the run reached, sorted.
     RunStats stats = {};
-    std::vector<std::string> caveats = {};      // The known causes of the run's violations, sorted.
-    bool has_unscoped_caveat = false;           // See Verdict.
-    checkers::RunImpact run_impact = {};        // See Verdict.
-    std::vector<checkers::Advice> advice = {};  // See Verdict.
-    /// The indexes in Plan::faults of the required faults that had no effect (see RunError).
+    std::vector<std::string> caveats = {};  // The known causes of the run's violations, sorted.
+    /// True if a known cause of violations occurred whose effects are not limited to one part of
+    /// the cluster. That cause may explain any later violation.
+    bool has_unscoped_caveat = false;
+    checkers::RunImpact run_impact = {};  // The effect of the run on its users, in numbers.
+    /// Advice on how to prevent the effects in `run_impact`.
+    std::vector<checkers::Advice> advice = {};
+    /// The indexes in Plan::faults of the faults that had no effect, although the plan requires
+    /// them to have one (see RunError).
     std::vector<std::int64_t> idle_faults = {};
-    /// The guarantees that are undecided, whether or not they are promised. These entries have no
-    /// signature.
+    /// The guarantees that the run could neither confirm nor refute, whether or not the settings
+    /// promise them. Failure::signature is not set in these entries.
     std::vector<Failure> doubts = {};
 
     /// Returns true if the run reached its end and was checked.

@@ -14,7 +14,8 @@ struct Shard {
     std::uint64_t index = 0;
     std::uint64_t count = 1;
 
-    /// Returns the number of the shard, from 1 to `count`. Shard 0/4 is the same as shard 4/4.
+    /// Returns the number of the shard, from 1 to `count`. Users may number shards from 0 or from
+    /// 1, so index 0 has the number `count`: shard 0/4 is the same as shard 4/4.
     std::uint64_t number() const { return index == 0 ? count : index; }
     bool operator==(const Shard&) const = default;
 };

@@ -25,7 +25,8 @@ AddCommand add_log;
 AddCommand add_merge;
 AddCommand add_replay;
 AddCommand add_run;
-AddCommand add_run_on_model;  // Has the same help as add_run, but rejects --on.
+/// A variant of add_run that can only simulate. It rejects --on, which selects a real Kafka.
+AddCommand add_run_on_model;
 AddCommand add_schema;
 AddCommand add_serve;
 AddCommand add_show;

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 struct Dependency {
     std::string_view name;
     std::string_view required;  // Minimum version. Empty if any version works.
-    std::string_view found;     // Version at build time. Empty if unknown.
+    std::string_view found;     // The version used for the build, or "" if it is unknown.
 };
 
 /// Information about the build of this program.

@@ -22,7 +22,7 @@ Effect of_faults(const FaultTools& tools, Names targets, std::string what,
     DownCounts& down_counts = tools.down_counts;
     struct Installed {
         std::vector<sim::DiskFaultGuard> guards;
-        std::uint64_t struck = 0;  // The number of hits by faults that have already ended.
+        std::uint64_t struck = 0;  // How often the faults that have already ended had an effect.
     };
     const auto installed = std::make_shared<Installed>();
     const auto hits = [installed] {
@@ -77,7 +77,8 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
         for (const std::string& path : disk.paths_below(directory + "/" + partition)) {
             const auto status = disk.stat(path);
             if (!path.ends_with(".log") || !status || status->size == 0) continue;
-            // The paths are sorted by base offset, so the last segment overwrites the earlier ones.
+            // The paths are sorted by base offset, so `last` ends up in the newest non-empty
+            // segment.
             last = LastByte{path, status->size - 1};
         }
     }

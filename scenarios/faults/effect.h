@@ -22,35 +22,38 @@ struct FaultTools {
     World& world;
     DownCounts& down_counts;
     Operator& by_operator;
-    const ResponseWatch* answers;  // Null if no fault in the plan needs the watch.
-    bool sees_nodes = true;        // See RunOptions.
+    /// Tells which request a response belongs to. Null if no fault in the plan needs to know that.
+    const ResponseWatch* answers;
+    /// False if the checkers may use only the events that can be observed on real Kafka nodes.
+    bool sees_nodes = true;
 };
 
 /// A fault whose targets have been resolved, and which is ready to start.
 struct Effect {
     Names targets = {};
-    std::string what;  // Description for the user.
+    std::string what;  // A description of the fault for the user.
     std::function<void()> act = {};
-    /// Ends the fault. Empty if the fault has no duration.
+    /// Ends the fault. This function is not set if the fault has no duration.
     std::function<void()> revert = {};
-    /// Returns how often the fault has had an effect. Empty if the fault always has an effect.
+    /// Returns how often the fault has had an effect. This function is not set if the fault always
+    /// has an effect.
     std::function<std::uint64_t()> hits = {};
-    /// The result of an operator's request. A request takes time, so a fault that sends one uses
-    /// `ask` instead of `act`.
+    /// The result of an admin request, which `ask` or `ask_back` sends. A request takes time, so a
+    /// fault that sends one sets `ask` instead of `act`.
     struct Answer {
         std::string error;  // Empty on success.
         std::string message;
     };
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask = {};
-    /// The operator's request that ends the fault. If this is empty, the fault ends as soon as
-    /// `ask` has received its response.
+    /// Sends the admin request that undoes the fault. If this function is not set, the fault ends
+    /// as soon as `ask` has received its response.
     std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
-    /// For a fault that separates hosts, such as a network partition, the hosts on each side. Empty
-    /// for other faults.
+    /// The groups of hosts that the fault separates, for example in a network partition. The list
+    /// is empty if the fault does not separate hosts.
     std::vector<Names> sides = {};
-    /// The caller passes this function a callback that ends the fault. When the fault can have no
-    /// further effect, the callback is called outside of all fibers. This field is empty if the
-    /// fault never runs out in this way.
+    /// Registers a callback that ends the fault early. The callback is called, outside of all
+    /// fibers, once the fault can have no further effect, for example after the last message that
+    /// it affects. This function is not set for a fault that cannot end early in this way.
     std::function<void(std::function<void()>)> when_used_up = {};
 };
 

@@ -1,5 +1,5 @@
-// Faults that concern consumer groups. They slow down an application, or make an operator read the
-// committed offsets.
+// Faults that concern consumer groups. They slow down an application, or make the simulated admin
+// client read the committed offsets.
 
 #include <fmt/format.h>
 
@@ -15,7 +15,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// An operator that reads offsets until it is stopped.
+/// The state of a task that reads committed offsets with the admin client until it is stopped.
 struct OffsetReader {
     bool stopped = false;
     std::uint64_t answers = 0;
@@ -23,9 +23,9 @@ struct OffsetReader {
     std::set<model::TopicPartition> seen = {};
 };
 
-/// Emits an event for each committed offset that the operator has read. Normally the coordinator
-/// emits these events, but in some runs the checkers cannot see the coordinator. The operator does
-/// not know the coordinator's epoch.
+/// Emits an event for each committed offset that the admin client has read. Normally the group
+/// coordinator emits these events, but in some runs the checkers cannot see the coordinator. The
+/// events have coordinator_epoch -1, because a client does not know that epoch.
 void state_offsets(sim::Fiber& fiber, const fault::ReadOffsets& read, OffsetReader& reader,
                    const model::client::Offsets& offsets) {
     for (const auto& each : offsets) reader.seen.insert(each.first);

@@ -67,8 +67,9 @@ public:
     void end() { has_ended_ = true; }
     std::uint64_t hits() const { return hits_; }
 
-    /// Returns "orders-0" or "orders", or std::nullopt if the item has no topic. If no running node
-    /// knows the topic id, the id is used instead of the topic's name.
+    /// Returns the name of the item's partition, such as "orders-0". Returns only the topic name if
+    /// the item has no partition, and std::nullopt if it has no topic. If no running node knows the
+    /// topic id, the id is used instead of the topic name.
     std::optional<std::string> partition_of(const RequestItem& item) const;
 
 private:
@@ -233,8 +234,8 @@ SplitRequest InventedAnswers::split(const wire::RequestHeader& header,
 
 HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::RequestContext& context,
                                       wire::Reader& body, const model::rpc::Handler& next) const {
-    // Decide which items get the error, and execute the request where necessary. The fault may end
-    // while the handler is waiting.
+    // Decide which items (such as partitions) get the error, and execute the request where
+    // necessary. The handler `next` can block, so the fault may have ended when `next` returns.
     SplitRequest parts = split(context.header, body);
     if (parts.taken.empty()) return next(fiber, context, body);
     const auto produce = request_if<wire::ProduceRequest>(context.header, body);
@@ -252,7 +253,8 @@ HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::Reque
         real = next(fiber, context, rest);
     }
 
-    // Build the response. ApiVersions reports UNSUPPORTED_VERSION in a response of version 0.
+    // Build the response. As a special case, an ApiVersions response with the error
+    // UNSUPPORTED_VERSION is always encoded in version 0.
     model::rpc::RequestContext answered = context;
     std::vector<std::byte> frame = real.take_frame();
     if (context.header.api_key == wire::ApiKey::kApiVersions &&
@@ -337,12 +339,13 @@ sim::Result<Names, std::string> anybody_or(const World& world, const std::vector
     return targets.empty() ? Names() : resolve_all(world, targets);
 }
 
-/// Returns a fault that installs a network rule.
+/// Completes `effect` for a fault that acts on messages while they travel through the network. The
+/// fault installs a sim::Rule, which inspects each frame.
 Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
                  const FaultTools& tools) {
     const fault::Message& message = choice->message();
-    // If only the nth message is affected, the network rule does the counting, so that the rule's
-    // description includes that number.
+    // If the fault affects only the nth message, pass all matching messages to the network's
+    // sim::Rule and let it pick the nth. The description of the sim::Rule then includes the number.
     const bool is_nth = message.nth && !message.count && !message.chance;
     const auto matches = [choice, is_nth,
                           answers = tools.answers](const sim::FrameInTransit& frame) {
@@ -364,8 +367,8 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     return effect;
 }
 
-/// Returns a fault that replaces the brokers' responses by errors. Requests that one node sends to
-/// another are affected only if the fault explicitly names the requesting node.
+/// Completes `effect` for a fault that makes brokers respond with an error. By default, the fault
+/// affects only requests from clients. It affects a node's requests only if it names that node.
 Effect of_answers(Effect effect, const std::shared_ptr<MessageChoice>& choice, const World& world) {
     const fault::Message& message = choice->message();
     const bool names_clients =
@@ -404,8 +407,8 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
         world, message, senders, receivers,
         world.simulation().random("faults.message").split(effect.what, now));
     effect.hits = [choice] { return choice->hits(); };
-    // A fault with a `count` ends after its last message. A fault that holds messages back does not
-    // end then, because its end would release the held messages.
+    // A fault with a `count` ends once it has affected that many messages. The exception is a fault
+    // that holds messages back, because ending it would release the held messages.
     if (message.count && message.fate != Fate::kHold) {
         const sim::Duration rest =
             message.fate == Fate::kDelay ? message.by : sim::Duration::zero();

@@ -1,4 +1,5 @@
-// Faults that affect the links between hosts. Each fault installs network rules for its duration.
+// Faults that affect the links between hosts. While a fault lasts, it installs sim::Rule objects,
+// which tell the simulated network how to treat the traffic.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -32,8 +33,8 @@ struct Sides {
     }
 };
 
-/// Resolves the targets of both sides. If one side has no targets, it gets all hosts that are not
-/// on the other side. A host that appears on both sides is kept only in `from`.
+/// Resolves `from` and `to`, the two sides of a network fault, to host names. An empty list stands
+/// for all hosts that are not in the other list. A host in both lists is kept only in `from`.
 sim::Result<Sides, std::string> sides_of(const World& world, const std::vector<Target>& from,
                                          const std::vector<Target>& to) {
     Names all = world.nodes();
@@ -78,8 +79,8 @@ MakeRules one_rule(Args... args) {
     };
 }
 
-/// Returns a fault that installs one rule between two sides. `args` are additional arguments for
-/// the rule's constructor.
+/// Returns a fault that applies a `Rule`, such as sim::Cut, to the traffic between two sets of
+/// hosts. `args` are additional arguments for the constructor of `Rule`.
 template <class Rule, class... Args>
 Effect rule_between(const World& world, const Sides& sides, std::string what, Args... args) {
     Effect effect =

@@ -1,4 +1,5 @@
-// Faults that consist of an operator's requests.
+// Faults that are administrative actions, such as changing a topic's settings. The simulated
+// administrator (the operator) sends their requests.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -151,9 +152,9 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     const auto undo = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter));
     const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
                                                                             Admin& admin) {
-        // Do nothing if a real client has deleted the topic. The operator would keep retrying the
-        // request. If the client then created a topic with the same name, the request would wrongly
-        // change that new topic.
+        // Do not restore the settings if a real client has deleted the topic. The admin client
+        // would keep retrying the request. If the real client then created a topic with the same
+        // name, the request would wrongly change that new topic.
         const auto* image = world.cluster().image();
         const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
         return is_gone ? Effect::Answer{} : undo(fiber, admin);

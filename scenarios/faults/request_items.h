@@ -24,7 +24,8 @@ namespace assize::scenarios {
 struct RequestItem {
     std::optional<std::string> group = std::nullopt;
     std::optional<std::string> transactional_id = std::nullopt;
-    std::optional<std::string> topic = std::nullopt;  // Empty if the request has only the topic id.
+    /// The topic name, or std::nullopt if the request has only the topic id.
+    std::optional<std::string> topic = std::nullopt;
     std::optional<model::Uuid> topic_id = std::nullopt;
     std::optional<std::int32_t> partition = std::nullopt;
     std::optional<std::string> coordinator_key = std::nullopt;  // The group or transactional id.

@@ -70,9 +70,9 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
         for (const auto& acl : acls) {
             const auto existed = admin.delete_acl(fiber, acl);
             if (!existed) return answer_of(existed);
-            // "Not found" does not prove that the fault had no effect, because an earlier attempt
-            // of this request may have deleted the ACL. So subtract the hit only if the ACL was
-            // also missing at the start of the run.
+            // `hits` counts the ACLs that the fault has deleted. The response "not found" does not
+            // prove that nothing was deleted, because an earlier attempt of this request may have
+            // succeeded. So lower the count only if the ACL was also missing when the run started.
             if (!*existed && std::ranges::count(at_start, acl) == 0) *hits -= 1;
         }
         return Effect::Answer{};

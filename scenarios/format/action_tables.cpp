@@ -29,7 +29,8 @@ struct ApiCodec : NameCodec<api_names> {
 /// A transactional id that a client of the scenario uses.
 using UsedTransactionalIdCodec = KnownNameCodec<validate_transactional_id, TransactionalIdCodec>;
 
-/// Maps each type of key to its codec. The return type of each overload of `of` is the codec.
+/// Selects the TOML converter (codec) for each type of key that a fault action can have. The
+/// converter is the return type of the matching overload of `of`.
 struct KeyCodecs {
     static TargetListCodec of(fault::as::Target) { return {}; }
     static TargetsCodec of(fault::as::Targets) { return {}; }

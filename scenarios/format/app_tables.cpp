@@ -80,8 +80,8 @@ bool names_app(FaultPlan fault) {
 }
 
 void refuse_with_app(ParseContext& context, SourceLocation location, std::string message) {
-    // Report the error only if the scenario has an application. Without an application, a name such
-    // as "app-1" refers to the worker of a pipeline.
+    // Report the error only if the scenario tests a user's application. Otherwise a name such as
+    // "app-1" is not an application, but a worker of a [[pipeline]].
     context.validate_later(location, [message = std::move(message)](const Scenario& scenario) {
         return scenario.app ? message : "";
     });

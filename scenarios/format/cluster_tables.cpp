@@ -456,8 +456,8 @@ void validate_table(ParseContext& context, const Value& value, ClusterScenario& 
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario) {
     Plan plan{
         .scenario = {}, .cluster = cluster_of(scenario.cluster), .security = scenario.security};
-    // Remove the ACLs from this copy. They may be invalid, and they are not needed to check Kafka's
-    // settings.
+    // `plan` is used only to check Kafka's settings. Remove its ACLs, because they may be invalid
+    // and the check does not need them.
     plan.security.acls.clear();
     const model::ClusterConfig cluster = secured_cluster(plan);
     const auto location_of_key = [&](const std::string& node, const std::string& key) {
@@ -482,7 +482,7 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
         context.refuse(location_of(file, "variant"), std::move(wrong));
     }
     if (context.has_failed() && !scenario.security.empty()) return;
-    // Stop if Kafka's settings had errors, because those errors have already been reported.
+    // If errors in Kafka's settings have already been reported, stop to avoid repeating them.
     if (context.has_discounted_errors()) return;
     for (const model::NodeConfig& node : cluster.nodes) {
         const auto own = node.settings.find("listeners");

@@ -12,9 +12,10 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Reads one JSON value with a codec. The codecs report errors by line, but parsed JSON has no
-/// lines. The reader therefore numbers the fields from 1, and uses these numbers as line numbers. A
-/// nested field gets a lower number than its parent, so that the most specific error comes first.
+/// Reads one JSON value with the converters (codecs) that read TOML values. The converters report
+/// errors by line, but parsed JSON has no lines. The reader therefore numbers the fields from 1,
+/// and uses these numbers as line numbers. A nested field gets a lower number than its parent, so
+/// that the most specific error comes first.
 class JsonTableReader {
 public:
     JsonTableReader(const nlohmann::ordered_json& json, format::Language language)

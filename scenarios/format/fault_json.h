@@ -15,7 +15,7 @@ namespace assize::scenarios {
 // These functions read and write the tables of a scenario file as JSON, with the same code that
 // handles TOML. A table may refer to the nodes, clients and users of the `scenario` argument.
 
-/// The first error in a JSON value.
+/// Describes why a JSON value is invalid. If the value has several errors, this is the first one.
 struct FieldError {
     std::string message;
     /// The path of the invalid field, such as "cut.from.0". Empty if the whole value is invalid.

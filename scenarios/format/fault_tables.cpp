@@ -60,7 +60,8 @@ std::vector<std::string_view> action_names() {
 }
 
 WordList kafka_api_names() {
-    const WordList& all = fault::api_names();  // The names of Kafka's requests come first.
+    // This list has Kafka's APIs first, followed by the ZooKeeper protocols, which are cut off.
+    const WordList& all = fault::api_names();
     return WordList(all.begin(), std::ranges::find(all, fault::kZooKeeperApi));
 }
 

@@ -164,8 +164,8 @@ void read_onto(ParseContext& context, const Value& value, S& into) {
     validate_table(context, value, into);
 }
 
-/// Writes the fields that differ from `base`, or all fields if `base` is null. The result always
-/// uses the keys of a plan, because Assize never writes scenario files.
+/// Writes the fields that differ from `base`, or all fields if `base` is null. Keys that only
+/// scenario files may have are left out, because Assize writes only plan files.
 template <class S>
 Table write_fields(const S& from, const S* base = nullptr) {
     Table table;

@@ -149,7 +149,8 @@ sim::Result<BrokerFile, FileError> read_properties(std::string_view text, std::s
         auto key = unescaped(raw_key);
         auto value = unescaped(raw_value);
         if (!key || !value) return fail("\\u is not followed by four hexadecimal digits");
-        // Stop here, because error messages about the following lines could reveal a private key.
+        // If a PEM value has no end marker, the following lines may contain a private key. Stop
+        // reading, because error messages about those lines could reveal the key.
         if (value->starts_with("-----BEGIN") && value->find("-----END") == value->npos) {
             return fail("the PEM text has no end; expected a backslash after each of its lines");
         }

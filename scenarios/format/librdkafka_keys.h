@@ -13,7 +13,8 @@ struct LibrdkafkaKey {
     std::string_view java;
     /// The names in librdkafka, separated by spaces. The first name is the usual one.
     std::string_view names;
-    /// The default of librdkafka, in Java's unit. Empty if both clients have the same default.
+    /// The default value in librdkafka, converted to the Java client's unit. This string is empty
+    /// if both clients have the same default.
     std::string_view default_text = {};
     std::int32_t factor = 1;  // Multiplying librdkafka's value by this factor gives Java's value.
 };

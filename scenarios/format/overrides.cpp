@@ -70,7 +70,8 @@ Value value_of(const std::string& text) {
 Value* step(ParseContext& context, SourceLocation location, Value& at, const std::string& name,
             const std::string& so_far) {
     const auto index = sim::parse_number<std::size_t>(name);
-    // An empty table that is accessed with an index becomes an array.
+    // A missing key is first created as an empty table. If the next part of the path is an index,
+    // as in "topic.0", turn that table into an array.
     if (index && at.table() && at.table()->entries.empty()) at.is = Array{};
     if (auto* array = std::get_if<Array>(&at.is)) {
         if (!index || *index > array->size()) {

@@ -14,13 +14,15 @@ namespace assize::scenarios::format {
 
 /// Applies the "key=value" settings of the command line to the parsed file. The key is a path of
 /// names and array indexes. Indexes start at 0, and the index after the last element appends an
-/// element. The value is TOML or plain text. Errors are added to `context`. In error locations, the
-/// settings are numbered from `before` + 1.
+/// element. The value is TOML or plain text.
+///
+/// Errors are added to `context`. They identify a setting by its number in SourceLocation::option.
+/// The first setting has the number `before` + 1.
 void apply_settings(ParseContext& context, std::span<const std::string> settings,
                     std::size_t before, Value& file);
 
-/// Copies the settings of the user's server.properties into [cluster.config]. In error locations,
-/// these settings count as the first options.
+/// Copies the settings of the user's server.properties into [cluster.config]. For error messages,
+/// these settings are numbered like command-line options, from 1 (see SourceLocation::option).
 void apply_broker_file(const BrokerFile& broker_file, Value& file);
 
 /// Replaces every password in the parsed file by a stand-in such as "[hidden-1]". The simulation
@@ -33,8 +35,8 @@ void apply_broker_file(const BrokerFile& broker_file, Value& file);
 /// A valid JAAS line keeps its module, the names of its options and its `username`.
 void hide_passwords(Value& file, Secrets& secrets);
 
-/// Returns the value of a Kafka setting with its passwords replaced by stand-ins. A value without
-/// passwords is returned unchanged.
+/// Returns the value of a Kafka setting with each password replaced by a stand-in such as
+/// "[hidden-1]". A value without passwords is returned unchanged.
 std::string without_passwords(std::string_view key, const std::string& value, Secrets& secrets);
 
 /// Returns a "key=value" setting of the command line with its passwords replaced by stand-ins.

@@ -69,9 +69,11 @@ public:
     bool names_are_certain() const { return names_are_certain_; }
 
     bool has_failed() const { return !errors_.empty(); }
-    /// Marks recent errors as not grave, so that grave_error_count() ignores them. The argument is
-    /// the value that error_count() had before those errors. Use this for errors in Kafka's
-    /// settings. Settings define no names, so their errors must not cause mark_names_uncertain().
+    /// Excludes the most recent errors from grave_error_count(). The argument is the value that
+    /// error_count() had before those errors.
+    ///
+    /// Use this for errors in Kafka's settings. A grave error can turn off the checks for unknown
+    /// names (see mark_names_uncertain()). That is unnecessary for settings, which define no names.
     void discount_errors_since(std::size_t error_count) {
         discounted_ += errors_.size() - error_count;
     }
@@ -89,10 +91,12 @@ public:
     };
     std::vector<NodeKey> node_keys = {};
     std::string node = {};  // The node whose settings are currently being read.
-    /// True while a fault is being read. Only the checks that are registered during this time see
-    /// Scenario::real_clients. So only a fault may name, for example, a topic of a real client.
+    /// True while a fault is being read. A fault may name things that the scenario does not define,
+    /// such as a topic that a real client creates. Other tables may not. Therefore only the checks
+    /// that are registered while this flag is true see Scenario::real_clients.
     bool is_in_fault = false;
-    /// The Kafka settings of the scenario's cluster, once they have been read. Empty for a plan.
+    /// The Kafka settings of the scenario's cluster, once they have been read. They are not stored
+    /// here when the file is a plan.
     model::config::Settings cluster_config = {};
 
 private:

@@ -42,8 +42,8 @@ ClusterScenario cluster_of(const Plan& plan) {
                             .first_producer_epoch = plan.cluster.first_producer_epoch,
                             .refuses_early_fetches = plan.cluster.refuses_early_fetches,
                             .places_in_order = plan.cluster.places_in_order};
-    // The first node's settings become the cluster-wide settings. The other nodes then list only
-    // their differences.
+    // Use the disk, CPU and start-up values of the first node as the cluster-wide values. The file
+    // then lists only the values in which the other nodes differ.
     if (!plan.cluster.nodes.empty()) {
         cluster.disk = plan.cluster.nodes.front().disk;
         cluster.cpu = plan.cluster.nodes.front().cpu;

@@ -23,11 +23,12 @@ constexpr std::int32_t kValueBytesMost = 1 << 20;
 
 using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
 using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;
-// The rate is limited because intervals are whole nanoseconds. Above this limit, the rounding error
-// would exceed 1%.
+// Records per second. The rate has a maximum because the interval between two sends is rounded to
+// whole nanoseconds. At a higher rate, the rounding error would exceed 1%.
 using SendRate = NumberCodec<std::int64_t, 1, 10'000'000>;
 using SendInterval = DurationCodec<100>;
-/// A producer can send during both the warm-up and the faults phase, so the limit is doubled.
+/// The time of a send. Its maximum is twice kLongestTime, because a producer sends during two
+/// phases (warm-up and faults), and each phase can be that long.
 using SendTime = DurationCodec<0, 2 * kLongestTime>;
 using SendCount = NumberCodec<std::int64_t, 1, 1'000'000'000'000'000>;
 using KeyCount = NumberCodec<std::int32_t, 0, 1'000'000'000>;

@@ -97,7 +97,8 @@ void correct_jaas_errors(const std::string& path, const Value& value, const Secr
 
 /// Extends the default faults phase so that it includes every time that the scenario mentions.
 void fit_faults_phase(Scenario& scenario) {
-    // With Kafka's default timeouts, the cluster notices a failed broker within this time.
+    // The time that is added after the last time in the scenario. With Kafka's default timeouts, it
+    // is long enough for the cluster to notice a failed broker.
     constexpr sim::Duration kAfterLast = sim::Duration::seconds(10);
     const sim::Duration usual = scenario.phases.faults;
     const auto fit = [&](sim::Duration time) {
@@ -109,7 +110,8 @@ void fit_faults_phase(Scenario& scenario) {
         const auto* event = std::get_if<AtEvent>(&each.begins);
         if (!event) fit(std::get<AtTime>(each.begins).at + lasts);
         if (event) fit(event->since + event->then + lasts);
-        // The triggering event may occur as late as the end of the default phase.
+        // The event that triggers the fault may occur at the very end of the default faults phase.
+        // Extend the phase so that the whole fault fits even in that case.
         if (event && each.lasts)
             scenario.phases.faults = std::max(scenario.phases.faults, usual + event->then + lasts);
     }
@@ -125,8 +127,8 @@ void fit_faults_phase(Scenario& scenario) {
     std::ranges::for_each(scenario.pipelines, fit_members);
 }
 
-/// Returns the location of `key` in [hunt.vary]. The location is empty if the key comes from a
-/// command-line option instead of the file.
+/// Returns the location of `key` in the table [hunt.vary]. Returns SourceLocation{} if the key
+/// comes from a command-line option instead of the file.
 SourceLocation location_of_varied(std::string_view key, std::string_view text,
                                   std::string_view path) {
     const auto whole = read_toml(text, path);
@@ -191,9 +193,10 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     Secrets unused;
     if (!secrets) secrets = &unused;
     secrets->reserve(text);
-    // Stand-ins are numbered in the order in which passwords are hidden. So hide the passwords in
-    // the files first, and then those in the options. A user can then repeat the command with
-    // stand-ins in its options, and gets the same numbers and the same plan.
+    // Passwords are replaced by "[hidden-1]", "[hidden-2]" and so on, in the order in which they
+    // are found. Hide the passwords in the files first, and then those in the options. If a user
+    // repeats the command with "[hidden-N]" in its options, the numbers and the plan then stay the
+    // same.
     apply_broker_file(broker_file, all);
     hide_passwords(all, *secrets);
     apply_settings(context, settings, lines, all);

@@ -211,8 +211,8 @@ Table version_schema(Language) {
     return number_schema(kPlanVersion, kPlanVersion);
 }
 
-// Replaces the read function of a field. This is used for fields that define names to which other
-// fields refer.
+// Returns the field `made` with `read` as its read function. Tables that define names, such as
+// [cluster], need their own read function, which calls mark_names_uncertain() after an error.
 Field<Scenario> defining(Field<Scenario> made,
                          void (*read)(ParseContext&, const Value&, Scenario&)) {
     made.read = read;
@@ -269,7 +269,8 @@ Fields<Scenario> fields_of(TableOf<Scenario>) {
                  .documentation = "the version of the plan format",
                  .presence = Presence::kRequired,
                  .in = In::kPlans,
-                 // Nothing to do, because the version is checked before all other keys.
+                 // The read function is empty, because the version has already been checked before
+                 // any other key is read.
                  .read = [](ParseContext&, const Value&, S&) {},
                  .write = [](const S&, const S*) -> std::optional<Value> {
                      return Value::of(std::int64_t{kPlanVersion});

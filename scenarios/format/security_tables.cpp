@@ -102,8 +102,8 @@ Fields<UserPlan> fields_of(TableOf<UserPlan>) {
 
 void validate_table(ParseContext& context, const Value& value, UserPlan& user) {
     const SourceLocation location = location_of(value, "name");
-    // Other characters have a special meaning in JAAS lines, in super.users or in the subject of a
-    // certificate.
+    // Allow only simple characters in a user name. Other characters can have a special meaning in
+    // JAAS lines, in super.users or in the subject of a certificate.
     if (!std::ranges::all_of(user.name, [](unsigned char c) {
             return std::isalnum(c) || c == '-' || c == '_' || c == '.';
         })) {

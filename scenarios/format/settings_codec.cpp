@@ -42,7 +42,8 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
         // Check the length again, because an array has now been joined into one string.
         context.limit_text(each.value.location, *text);
         const auto before = flat.locations.find(key);
-        // A command-line option overrides the file, even if the two spell the key differently.
+        // A key can appear twice, once quoted ("a.b") and once as nested tables (a.b). In that case
+        // a command-line option overrides the file, and a later option overrides an earlier one.
         if (before != flat.locations.end() && before->second.option > each.location.option)
             continue;
         if (before != flat.locations.end() && before->second.option == each.location.option) {
@@ -173,9 +174,9 @@ void refuse_impossible_keys(ParseContext& context, model::config::Scope scope,
             const auto& [key, value] = setting;
             const auto release = release_of(scenario.cluster.zookeepers);
             const auto why = model::config::why_unavailable(release, scope, key, value);
-            // It is an error to turn on a feature that this release does not have. It is not an
-            // error to set a key that is unavailable with any value, even an empty one. Such a key
-            // only causes a note.
+            // Reject the setting only if its value is the problem, because the value turns on a
+            // feature that this Kafka release does not have. If even an empty value is unavailable,
+            // the key itself is the problem. Such a key causes only a note, not an error.
             if (!why || model::config::why_unavailable(release, scope, key, "")) return "";
             return fmt::format("{}={} is not possible: {}", key, value, *why);
         };

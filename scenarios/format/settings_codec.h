@@ -54,7 +54,8 @@ void validate_settings(ParseContext& context, const FlatSettings& flat) {
         const model::config::ConfigError& error = parsed.error();
         const bool is_about_one =
             error.message.starts_with("Invalid value") || error.message.starts_with("Unknown");
-        // After an invalid key, do not report conflicts between keys.
+        // Once an invalid key has been reported, report only errors about single keys, not
+        // conflicts between several keys.
         if (failed && !is_about_one) return;
         const auto location = flat.locations.find(error.key);
         if (is_ignored_key<C>(context, error.key, flat)) {

@@ -18,8 +18,8 @@ std::string validate_random_partition(const std::string& text, const Scenario& s
     const std::string_view rest = std::string_view(text).substr(kRandomPartition.size());
     if (rest.empty()) return scenario.topics.empty() ? "a [[topic]] is missing" : "";
     if (rest.starts_with(kOf)) {
-        // Ignore topics that real clients create, because a random choice needs a known number of
-        // partitions.
+        // Accept only a topic that the scenario defines, not one that a real client may create.
+        // Choosing a random partition requires a known number of partitions.
         Scenario closed = scenario;
         closed.real_clients.reset();
         return validate_topic(rest.substr(kOf.size()), closed);
@@ -135,7 +135,8 @@ void validate_idempotence(ParseContext& context, const Value& table, std::string
     model::config::Settings transactional = settings;
     transactional["transactional.id"] = "any";
     const auto error = error_of(transactional);
-    // If the settings are invalid even without a transactional id, their codec reports the error.
+    // Report only an error that the transactional id causes. If the settings are invalid without
+    // the id too, SettingsCodec reports that error.
     if (!error || error_of(settings)) return;
     const Entry* entry = table.table()->find(config);
     const auto flat = entry ? read_flat(context, entry->value) : std::nullopt;

@@ -86,7 +86,8 @@ struct FaultTable {
     std::optional<sim::Duration> since = std::nullopt;
     std::optional<FaultAction> action = std::nullopt;
     std::optional<sim::Duration> lasts = std::nullopt;
-    std::optional<bool> drawn = std::nullopt;  // Only in plans.
+    /// True if [[random_faults]] generated the fault. Only plan files may have this key.
+    std::optional<bool> drawn = std::nullopt;
     std::optional<bool> optional = std::nullopt;
     std::string note = {};
 };
@@ -140,11 +141,11 @@ void validate_table(ParseContext& context, const Value& value, SecurityPlan& sec
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery);
 void validate_table(ParseContext& context, const Value& value, AppPlan& app);
 
-/// A fault may target the application although the scenario has no [app] table. In that case, this
-/// function adds an application with one copy.
+/// A fault may target the user's application although the scenario has no [app] table. In that
+/// case, this function adds an application with one instance.
 ///
-/// For every scenario with an application, it also sets `real_clients`. Faults may then name the
-/// topics, groups and transactional ids that real clients create.
+/// For every scenario with an application, the function also sets `real_clients`. Faults may then
+/// name the topics, groups and transactional ids that real clients create.
 void add_implied_app(Scenario& scenario);
 /// These functions reject a fault that targets the application if that kind of fault cannot affect
 /// an application.
@@ -164,10 +165,11 @@ void validate_client_name(ParseContext& context, const Value& client,
 void validate_cluster(ParseContext& context, const Value& file, const Scenario& scenario);
 void validate_topic_configs(ParseContext& context, const Value& file, const Scenario& scenario);
 
-/// Returns one [[fault]] key for each action, in the order of FaultAction.
+/// Returns the keys that select the action of a [[fault]] table, such as `crash`. They are in the
+/// order of the alternatives of FaultAction.
 Fields<FaultTable> action_fields();
 
-// Codecs and rules shared by [[consumer]], [[producer]] and [[pipeline]].
+// TOML converters (codecs) and checks shared by [[consumer]], [[producer]] and [[pipeline]].
 
 /// A non-empty string. Error messages use `what` to describe the expected value.
 template <const std::string_view& what>

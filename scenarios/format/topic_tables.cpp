@@ -61,7 +61,8 @@ bool inherit(const ParseContext& context, const Value& topic, std::string_view k
 }
 
 std::string validate_uniqueness(const std::string& name, const Scenario& scenario) {
-    // The count can be 0, because a topic from a create_topic action is not in `scenario.topics`.
+    // A count of 0 is valid too. This check also runs for the topic of a create_topic action, and
+    // that topic is not in `scenario.topics`.
     const auto count = std::ranges::count(scenario.topics, name, &TopicPlan::name);
     return count <= 1 ? "" : fmt::format("the topic '{}' is defined {} times", name, count);
 }

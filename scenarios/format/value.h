@@ -17,7 +17,9 @@ enum class Language : std::uint8_t { kScenario, kPlan };
 struct SourceLocation {
     int line = 0;
     int column = 0;
-    int option = 0;  // The number of the option, counted from 1. It is 0 for a value from the file.
+    /// The command-line option that gave the value, counted from 1. It is 0 for a value from the
+    /// file.
+    int option = 0;
 
     auto operator<=>(const SourceLocation&) const = default;
 };

@@ -33,8 +33,8 @@ Target random_follower(const TargetText& target, const Scenario& scenario, sim::
         target.partition ? *target.partition : random_partition(scenario.topics, random);
     const std::int32_t followers = find_topic(scenario, partition.topic)->replication_factor - 1;
     const auto nth = random.between(0, std::max(0, followers - 1));
-    // The partition may have no followers. A plan must not name a single follower that does not
-    // exist, so use "followers(...)" in that case. That target may be an empty set.
+    // With a replication factor of 1, the partition has no followers, and "follower(..., 0)" would
+    // be invalid in a plan. Use "followers(...)" instead, which may match no broker.
     if (followers == 0) return fmt::format("followers({})", to_string(partition));
     return fmt::format("follower({}, {})", to_string(partition), nth);
 }
@@ -52,7 +52,8 @@ Target drawn(const TargetText& target, const Scenario& scenario, sim::Random& ra
         case Kind::kRandomRack:
             return fmt::format("rack({})", one_of(names_of_racks(scenario), random));
         case Kind::kRandomLeader:
-            // The topics are not known yet, because real clients create them during the run.
+            // If the scenario defines no topics, real clients create them during the run. No
+            // partition can be named yet, so select the leader by a number.
             if (scenario.topics.empty()) return fmt::format("nth leader({})", random.below(1'000));
             return fmt::format("leader({})", to_string(random_partition(scenario.topics, random)));
         case Kind::kRandomFollower: return random_follower(target, scenario, random);
@@ -91,8 +92,8 @@ void shuffle(std::vector<std::string>& names, sim::Random& random) {
     for (std::size_t i = names.size(); i > 1; --i) std::swap(names[i - 1], names[random.below(i)]);
 }
 
-/// Returns the copy of the application that a fault targets. Returns std::nullopt if the fault does
-/// not name exactly one copy.
+/// Returns the instance of the user's application that a fault targets. Returns std::nullopt if the
+/// fault does not name exactly one instance.
 std::optional<Target> only_copy_in(const FaultReferences& references) {
     std::vector<Target> copies;
     for (const Target* target : references.all_targets()) {

@@ -69,8 +69,9 @@ std::vector<ProducerPlan> producers_of(const Scenario& scenario, std::uint64_t s
             producers.push_back(std::move(producer));
         }
     }
-    // Short rules are normally expanded into lists of sends. A producer that already has a `rule`
-    // comes from a plan file. In that case expand nothing, so that the plan is read back unchanged.
+    // A SendRule that generates few records is normally expanded into a list of these records. If a
+    // producer already has a SendRule, the scenario comes from a plan file. In that case expand
+    // nothing, so that the plan is read back unchanged.
     const auto has_rule = [](const ProducerScenario& each) { return each.rule.has_value(); };
     if (std::ranges::none_of(scenario.producers, has_rule)) list_sends_if_few(producers);
     return producers;

@@ -22,7 +22,7 @@ namespace {
 
 using sim::Duration;
 
-/// An event that marks a RandomMoment.
+/// An event that shows that a protocol step (a RandomMoment), such as an election, is in progress.
 struct MomentEvent {
     /// The type of process that emits the event. It tells whether the target of a fault can emit
     /// the event. kReplica means that a broker emits the event about a partition, such as
@@ -132,7 +132,8 @@ void relate(EventPattern& pattern, const MomentEvent& event, const Target& targe
         pattern.by = target;
 }
 
-// Most delays are shorter than a round trip, so that the fault hits the middle of a change.
+// Draws the delay between a triggering event and the start of its fault. Most delays are shorter
+// than a round trip, so that the fault hits while the protocol step is still in progress.
 Duration draw_delay(sim::Random& random) {
     switch (random.below(4)) {
         case 0: return Duration::zero();

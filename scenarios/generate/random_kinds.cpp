@@ -27,9 +27,9 @@ bool is_rack_or_list(const Target& target) {
     return !text || text->kind == TargetText::Kind::kRack;
 }
 
-// Returns the second side of a network fault, whose first side is the target. The result may
-// include hosts of the first side. That is harmless, because the fault keeps such hosts only on the
-// first side.
+// Returns the hosts from which a network fault separates the target: all nodes, and all racks other
+// than the target. The result may include the target's own hosts. That is harmless, because the
+// fault removes these hosts from the result later.
 std::vector<Target> nodes_and_other_racks(const RandomScene& scene) {
     std::vector<Target> others{"nodes"};
     for (const std::string& rack : names_of_racks(scene.scenario)) {
@@ -65,7 +65,8 @@ FaultAction one_target(RandomScene& scene) {
     return A{.target = scene.target};
 }
 
-// Only brokers have ZooKeeper sessions, so any other target is replaced by the controller.
+// Draws a fault that expires a ZooKeeper session. Only brokers have such sessions. If the target is
+// not a broker, the fault hits the broker that is the controller instead.
 FaultAction expire_session(RandomScene& scene) {
     if (is_rack_or_list(scene.target)) return fault::ExpireSession{scene.target};
     const TargetText target = *parse_target(scene.target);
@@ -229,7 +230,7 @@ FaultAction clock_drift(RandomScene& scene) {
                              .parts_per_million = scene.random.between(-500, 500)};
 }
 
-// --- The operator
+// --- Administrative actions
 
 const TopicPlan& any_topic(RandomScene& scene) {
     return scene.scenario.topics[scene.random.below(scene.scenario.topics.size())];

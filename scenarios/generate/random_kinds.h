@@ -47,8 +47,8 @@ std::vector<model::DelayPoint> delay_points_of(const ClusterScenario& cluster, O
 
 /// How many times apis_of() lists an API that is sent constantly. Rare APIs are listed fewer times.
 inline constexpr int kOftenSent = 3;
-/// Returns all APIs that the nodes, the clients and the operator of a scenario send. An API that is
-/// sent constantly is listed kOftenSent times, so that it is drawn more often.
+/// Returns all APIs that the nodes and the clients of a scenario send, including the admin client.
+/// An API that is sent constantly is listed kOftenSent times, so that it is drawn more often.
 std::vector<std::string> apis_of(const Scenario& scenario);
 
 }  // namespace assize::scenarios::format

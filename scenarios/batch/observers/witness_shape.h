@@ -19,9 +19,9 @@ public:
 
     void on_event(const sim::Event& event) override;
 
-    /// Returns the shape of a witness, which is the list of events that explain a violation. The
-    /// shape lists the kind of each event and of its process, such as "batch_appended@broker". It
-    /// omits repeated steps, and all names, numbers and times.
+    /// A witness is the list of events that explain a violation. This function returns its shape, a
+    /// text that gives only the kind of each event and of its process, such as
+    /// "batch_appended@broker". The shape omits repeated steps, and all names, numbers and times.
     std::string shape_of(const std::vector<checkers::WitnessStep>& witness) const;
     /// Returns `property` followed by a hash of the witness's shape, such as
     /// "durability.acked-survives-7b3e01c2".

@@ -40,7 +40,7 @@ void merge_kind(FailureKind& into, const FailureKind& other) {
 
 std::string gaps_in(const std::vector<HuntPart>& parts) {
     std::vector<std::string> gaps;
-    // A hunt's command and its number of shards.
+    // Identifies the hunt to which a shard belongs, by the hunt's command and number of shards.
     using Whole = std::pair<std::string, std::uint64_t>;
     std::map<Whole, std::set<std::uint64_t>> indexes;
     for (const HuntPart& part : parts) {

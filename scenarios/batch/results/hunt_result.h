@@ -16,7 +16,8 @@ namespace assize::scenarios {
 
 /// A hunt, or one shard of a hunt, that contributed runs to a HuntResult.
 struct HuntPart {
-    /// The command for the whole hunt, without its limits, such as "assize hunt --seed 0x2a".
+    /// The command line of the whole hunt, such as "assize hunt --seed 0x2a". It omits options such
+    /// as --runs and --shard, which limit the seeds that are run.
     std::string command;
     Shard shard = {};
     std::int64_t runs = 0;
@@ -27,7 +28,8 @@ struct HuntPart {
     }
 };
 
-/// Describes the shards that are missing or have not finished. Empty if all shards have finished.
+/// Describes the shards that are missing or have not finished. Returns an empty string if all
+/// shards have finished.
 std::string gaps_in(const std::vector<HuntPart>& parts);
 
 /// Returns one command for each hunt. Together, the commands repeat all seeds of the parts.
@@ -40,29 +42,34 @@ struct FailureKind {
     /// The seeds of the first such runs, sorted. At most kSeedsOfKind are kept.
     std::vector<std::uint64_t> seeds = {};
     std::vector<std::string> also = {};  // Other guarantees that the first run violated.
-    std::uint64_t trace_hash = 0;        // The trace hash of the first run.
+    std::uint64_t trace_hash = 0;        // The trace hash of the first run that had this failure.
     std::string reproduce = {};          // The command that repeats the failure.
-    std::string plan_file = {};          // Empty if the file could not be written.
-    std::string scenario = {};           // The user's scenario file, if there is one.
-    bool was_known = false;  // True if the corpus already contained this failure before the hunt.
-    std::size_t faults = 0;  // The number of faults in the plan.
+    /// The path of the saved plan, or "" if the file could not be written.
+    std::string plan_file = {};
+    std::string scenario = {};  // The user's scenario file, if there is one.
+    /// True if the corpus (the folder of saved failing plans) had this failure before the hunt.
+    bool was_known = false;
+    std::size_t faults = 0;        // The number of faults in the plan.
     std::size_t faults_found = 0;  // The number of faults before the plan was shrunk.
     /// The number of runs that shrinking took. 0 if the plan was not shrunk.
     std::int64_t shrink_runs = 0;
-    std::string open_plan = {};  // The plan in the library that has the same signature.
-    /// The number of runs with fresh seeds until this failure was found.
+    /// The scenario library's plan with the same signature, if the failure is known but
+    /// unexplained.
+    std::string open_plan = {};
+    /// How many new seeds the hunt had run when it first found this failure.
     std::int64_t first_run = 0;
-    /// Descriptions of the faults. Set only if the plan was shrunk or comes from the corpus.
+    /// Descriptions of the plan's faults. Set only if the plan was shrunk, or if it comes from the
+    /// corpus of saved failing plans.
     std::vector<std::string> fault_lines = {};
     // The following four members are used only when the hunt tests a real application.
-    std::string run_folder = {};    // The folder of a session in which the plan failed.
-    std::string replay = {};        // The command that repeats that session exactly.
-    std::int64_t tries = 0;         // The number of sessions that ran the shrunk plan.
-    std::int64_t failed_tries = 0;  // The number of those sessions that had this failure.
+    std::string run_folder = {};    // The folder of one application run in which the plan failed.
+    std::string replay = {};        // The command that exactly repeats the run in `run_folder`.
+    std::int64_t tries = 0;         // How often the application was run with the shrunk plan.
+    std::int64_t failed_tries = 0;  // How many runs with the shrunk plan had this failure.
     // The following members are set at the end of a hunt, and are not stored in hunt.json.
     /// The explanation of one run of the plan. The pointers in its headline are null.
     std::optional<reports::Story> story = std::nullopt;
-    std::string story_folder = {};  // The folder of that run.
+    std::string story_folder = {};  // The folder of the run that `story` explains.
 };
 inline constexpr std::size_t kSeedsOfKind = 10;
 
@@ -93,8 +100,8 @@ struct SingleFault {
     void add(const SingleFault& more);
 };
 
-/// Additional results of a hunt that tests a real application. Each run of such a hunt is a
-/// session.
+/// Additional results of a hunt that tests a real application. One run of the application against
+/// the simulated cluster is called a session.
 struct SessionCounts {
     /// The number of faults that had an effect, by kind.
     std::map<std::string, std::int64_t> fired = {};
@@ -105,20 +112,21 @@ struct SessionCounts {
 /// The result of a hunt, which may still be in progress.
 struct HuntResult {
     std::uint64_t seed = 0;     // The seed of the first run.
-    std::int64_t runs = 0;      // The number of runs with fresh seeds.
-    std::int64_t replayed = 0;  // The number of plans from the corpus that were run.
-    /// The number of extra runs that were made to compare traces. With a real application, this is
-    /// the number of extra sessions that shrinking took.
+    std::int64_t runs = 0;      // The number of runs with new seeds, not counting saved plans.
+    std::int64_t replayed = 0;  // The number of saved failing plans (the corpus) that were run.
+    /// The number of runs that were repeated to check that they give the same trace. In a hunt that
+    /// tests a real application, this is instead the number of extra runs that shrinking took.
     std::int64_t repeated = 0;
     /// The number of runs with each ending, such as "held" or "violated".
     std::map<std::string, std::int64_t> endings = {};
-    /// The number of corpus plans with each result, such as "still fails".
+    /// Counts the saved failing plans (the corpus) by their result, such as "still fails".
     std::map<std::string, std::int64_t> corpus = {};
     std::map<std::string, std::int64_t> probes = {};  // The number of runs that reached each probe.
-    std::map<std::string, OpenRuns> open = {};  // The inconclusive runs, by ending and guarantee.
+    /// The inconclusive runs, grouped by how they ended and by the guarantee concerned.
+    std::map<std::string, OpenRuns> open = {};
     /// The number of runs in which each caveat caused a violation.
     std::map<std::string, std::int64_t> caveats = {};
-    /// For each caveat, the lowest seed of a run in which the caveat caused a violation.
+    /// For each known cause (caveat), the lowest seed of a run in which it led to a violation.
     std::map<std::string, std::uint64_t> caveat_seeds = {};
     std::int64_t runs_with_unscoped_caveat = 0;
     /// The number of runs that lost acknowledged records, even if the settings allowed the loss.
@@ -135,14 +143,17 @@ struct HuntResult {
     std::int64_t wall_ns = 0;
     /// The number of the last run that reached a new probe or found a new kind of failure.
     std::int64_t last_new_run = 0;
-    std::vector<std::string> errors = {};  // Files that could not be written.
+    std::vector<std::string> errors = {};  // Errors about files that the hunt could not write.
     bool interrupted = false;
-    std::vector<HuntPart> parts = {};  // Has one entry, unless several results were merged.
+    /// The hunts or shards that produced this result. There is one, unless results were merged.
+    std::vector<HuntPart> parts = {};
     std::optional<SessionCounts> sessions = std::nullopt;
-    /// The lowest exit code among the runs of each scenario. The swarm has an empty scenario name.
+    /// The lowest exit code among the runs of each scenario, by scenario name. Runs of randomly
+    /// generated scenarios (the swarm) are listed under the name "".
     std::map<std::string, std::int64_t> best_exit_codes = {};
-    /// One example run for each effect. A key is kLossExample, or kCaveatExample followed by a
-    /// caveat's id, or one of the keys of `open`.
+    /// One example run for data loss, for each known cause of violations, and for each kind of
+    /// inconclusive run. The keys are, respectively, kLossExample, kCaveatExample followed by the
+    /// id of the cause, and the keys of `open`.
     std::map<std::string, ExampleRun> examples = {};
 };
 
@@ -152,7 +163,8 @@ FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure);
 /// Records the exit code of a run of a scenario.
 void add_exit_code(HuntResult& into, const std::string& scenario, std::int64_t code);
 
-/// Counts runs in which a caveat caused a violation. `seed` is the lowest seed of these runs.
+/// Adds `runs` to the number of runs in which the known cause `id` led to a violation. `seed` is
+/// the lowest seed of the added runs.
 void add_caveat_runs(HuntResult& into, const std::string& id, std::int64_t runs,
                      std::uint64_t seed);
 

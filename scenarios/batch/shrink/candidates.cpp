@@ -9,7 +9,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The simplifications that make the following runs faster.
+/// The simplifications that shorten a plan. They make all later runs of the shrinker faster.
 constexpr Simplification kShortenings[]{{end_earlier}, {begin_earlier}, {send_less}};
 
 constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .runs_plan = true},

@@ -25,7 +25,8 @@ class Candidates {
 public:
     struct Options {
         Fixed fixed = Fixed::kNothing;
-        /// True if the plan may be run in this process (see Simplification::runs_plan).
+        /// True if the plan is safe to run in this process. Some simplifications need such a run
+        /// (see Simplification::runs_plan).
         bool may_run_plan = false;
     };
 
@@ -46,14 +47,16 @@ private:
 
     Plan plan_;
     Options options_;
-    /// The current kind of candidates. The kinds are numbered in this order: kShortenings,
-    /// all_parts(), kClarifications.
+    /// The number of the step that currently generates candidates. The steps are the entries of
+    /// kShortenings, then those of all_parts(), and then those of kClarifications.
     std::size_t step_ = 0;
     /// The number of parts to remove at once. 0 if it is not set yet or there are no parts.
     std::size_t chunk_ = 0;
-    std::size_t position_ = 0;  // The first part to remove, or the index in `simplified_`.
+    /// Where the next candidate comes from. In a step that removes parts, this is the index of the
+    /// first part to remove. In other steps, it is an index in `simplified_`.
+    std::size_t position_ = 0;
     std::optional<std::vector<Plan>> simplified_;
-    /// The position of each candidate in the last result of next().
+    /// For each candidate that next() last returned, the value of `position_` that generated it.
     std::vector<std::size_t> positions_;
 };
 

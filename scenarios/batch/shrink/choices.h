@@ -17,7 +17,7 @@ namespace assize::scenarios {
 /// partition of each record and the replicas of each partition are also such choices.
 struct Choices {
     struct BegunFault {
-        sim::Duration at;  // Since the start of the faults phase.
+        sim::Duration at;  // When the fault started, measured from the start of the faults phase.
         /// The affected processes. If the fault has several sides, there is one list for each side.
         std::vector<std::vector<std::string>> sides = {};
     };

@@ -86,12 +86,12 @@ void remove_pairs_of_zookeepers(Plan& plan, std::size_t begin, std::size_t end) 
     plan.cluster.ensemble.nodes.resize(static_cast<std::size_t>(plan.cluster.zookeepers));
 }
 
-// --- Kafka's keys, wherever the plan sets them.
+// --- The Kafka settings of the cluster, the nodes, the topics and the clients.
 
 using SettingsVisitor = std::function<void(model::config::Settings&)>;
 
-/// Calls `visit` on the settings, but hides the keys in `defaults` during the call. Every plan file
-/// has these keys, so shrinking must not remove them.
+/// Calls `visit` on `settings`, with the keys in `defaults` temporarily taken out. Every plan file
+/// has these keys, so the shrinker must not see them and try to remove them.
 void visit_without(model::config::Settings& settings,
                    std::span<const format::ConsumerDefault> defaults,
                    const SettingsVisitor& visit) {

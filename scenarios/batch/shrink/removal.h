@@ -16,7 +16,7 @@ struct Parts {
     void (*remove)(Plan& plan, std::size_t begin, std::size_t end);
 };
 
-/// Returns the number of records in the lists of all producers.
+/// Returns the total number of records in ProducerPlan::sends of all producers.
 std::size_t count_records(const Plan& plan);
 
 /// Returns all types of parts. They are ordered by how much their removal speeds up later runs,

@@ -30,7 +30,7 @@ public:
     /// Requires: `options` must outlive this object.
     VariationRunner(std::string kind, const ShrinkOptions& options);
 
-    /// A run that failed in the same way.
+    /// A run that reproduced the original failure.
     struct Hit {
         std::size_t index;
         Failure failure;
@@ -43,10 +43,10 @@ public:
     /// time that was already used counts too.
     void allow_percent_of_time(int percent) { percent_of_time_ = percent; }
 
-    /// Returns the first plan that fails in the same way, or std::nullopt if there is no such plan.
-    /// The plans after the returned plan might not be run.
+    /// Returns the first plan that reproduces the original failure, or std::nullopt if no plan
+    /// does. The plans after the returned plan might not be run.
     std::optional<Hit> first_failing(std::span<const Plan> plans);
-    /// Returns for each plan whether it fails in the same way.
+    /// Returns for each plan whether it reproduces the original failure.
     std::vector<bool> which_fail(std::span<const Plan> plans);
 
     /// Returns true if the time is used up or the user has interrupted. After that, no more plans
@@ -60,7 +60,8 @@ public:
 private:
     enum class Until : std::uint8_t { kFirstFailure, kEnd };
     struct Result {
-        std::optional<Hit> hit = std::nullopt;  // Empty if the plan does not fail in the same way.
+        // Set only if the plan reproduces the original failure.
+        std::optional<Hit> hit = std::nullopt;
         bool is_counted = false;
     };
     using Key = std::uint64_t;  // A hash of the text of the plan.
@@ -95,7 +96,7 @@ std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const s
     return VariationRunner::Hit{0, *found, outcome.stats.events, outcome.idle_faults};
 }
 
-/// Returns std::nullopt if the plan would be invalid in a plan file.
+/// Returns a hash of the plan's TOML text, or std::nullopt if that text is not a valid plan file.
 std::optional<std::uint64_t> hash_of(const Plan& plan) {
     const std::string text = to_toml(plan);
     if (!read_plan(text, "")) return std::nullopt;
@@ -155,7 +156,8 @@ std::vector<std::optional<VariationRunner::Key>> VariationRunner::run(std::span<
     return keys;
 }
 
-/// Returns null if the plan does not fail in the same way. Also adds the plan to count().
+/// Returns the cached failure of the plan with this key, or null if the plan did not reproduce the
+/// original failure. The first lookup of a cached result increments count().
 const VariationRunner::Hit* VariationRunner::hit_of(const std::optional<Key>& key) {
     const auto found = key ? results_.find(*key) : results_.end();
     if (found == results_.end()) return nullptr;
@@ -214,7 +216,7 @@ Duration middle(Duration a, Duration b) {
 void go_on(BoundSearch& search, bool has_failed) {
     if (search.is_done) return;
     if (has_failed) {
-        // The search has reached the end of the range.
+        // If the plan fails even at the end of the range, there is nothing left to search.
         search.is_done = search.candidate == search.holds;
         search.fails = search.candidate;
     } else {
@@ -278,8 +280,8 @@ std::vector<NeededFault> needed_faults(const Plan& plan, VariationRunner& runner
     return needed;
 }
 
-/// The percentage of the time that is spent on making the plan smaller. The rest is spent on
-/// finding the ranges of the faults' start times.
+/// The percentage of the real time limit that is used to make the plan smaller. The rest is used to
+/// find out how early and how late each fault can start.
 constexpr int kPercentForShrinking = 85;
 
 class Shrinker {
@@ -338,8 +340,9 @@ void Shrinker::take(const VariationRunner::Hit& hit) {
 void Shrinker::try_all_candidates() {
     // Do not run a crashing plan in this process, because the crash would end the process.
     const bool may_run_plan = !ends_process(shrunk_.failure);
-    // A limit applies to the user's cluster and clients, so keep them unchanged. A different setup
-    // could exceed the limit for a different reason.
+    // If the failure is an exceeded limit, such as limit.write_outage, do not change the cluster or
+    // the clients. The user set the limit for this setup, and a different setup could exceed the
+    // limit for a different reason.
     const bool is_of_limit = shrunk_.failure.property.starts_with(kLimitPrefix);
     Candidates candidates(shrunk_.plan,
                           {.fixed = is_of_limit ? Fixed::kClusterAndClients : options_.fixed,

@@ -23,8 +23,8 @@ struct Simplification {
 std::vector<Plan> end_earlier(const Plan& plan);
 /// Shortens the warm-up and the time before the first fault.
 std::vector<Plan> begin_earlier(const Plan& plan);
-/// Lowers the rates of the producers' send rules. Replaces a rule that generates only a few sends
-/// with a list of these sends.
+/// Lowers the send rate of each producer that generates its records from a SendRule. If a SendRule
+/// generates only a few records, replaces it with an explicit list of these records.
 std::vector<Plan> send_less(const Plan& plan);
 /// Makes faults shorter, and rounds their times.
 std::vector<Plan> round_fault_times(const Plan& plan);

@@ -11,7 +11,8 @@ void each_send(Plan& plan, void (*change)(SendPlan& send)) {
     }
 }
 
-/// Changes that simplify all clients. A change that has no effect on the plan is skipped later.
+/// A change that simplifies all clients of a plan. The change need not check whether it applies,
+/// because a plan that stays the same is not used as a candidate.
 using ClientChange = void (*)(Plan& plan);
 constexpr ClientChange kClientChanges[] = {
     [](Plan& plan) {

@@ -83,7 +83,8 @@ void rename_partition(Plan& plan, const std::string& from, const std::string& to
     }
 }
 
-/// Removes the sends that went to other partitions of the topic in the observed run.
+/// Removes the sends to `topic` that did not go to `partition`. `choices` tells to which partition
+/// each send went in an earlier run of the plan.
 void keep_sends(Plan& plan, const std::string& topic, std::int32_t partition,
                 const Choices& choices) {
     for (ProducerPlan& producer : plan.producers) {
@@ -131,7 +132,8 @@ void reset_hardware(Plan& plan) {
     }
 }
 
-/// Changes that simplify a cluster. A change that has no effect on the plan is skipped later.
+/// A change that simplifies the cluster of a plan. The change need not check whether it applies,
+/// because a plan that stays the same is not used as a candidate.
 using ClusterChange = void (*)(Plan& plan);
 constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) {

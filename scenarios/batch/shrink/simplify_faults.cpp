@@ -17,10 +17,11 @@ bool is_role(const Target& target) {
     return text && text->kind != format::TargetText::Kind::kName;
 }
 
-/// Replaces the roles in a fault with the processes in `sides`. Returns false if nothing was
-/// replaced.
+/// Replaces targets that are roles, such as "leader(orders-0)", with process names. `sides` lists
+/// the processes that the fault hit in a run. It has several lists if the fault separates hosts, as
+/// a network partition does. Returns false if nothing was replaced.
 bool replace_roles(FaultAction& action, const std::vector<std::vector<std::string>>& sides) {
-    // A message fault has no fixed sides.
+    // A fault on individual messages has no fixed set of processes to substitute.
     if (std::holds_alternative<fault::Message>(action)) return false;
     const FaultReferences references = references_of(action);
     if (references.targets.size() == 1) {

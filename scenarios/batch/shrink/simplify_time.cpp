@@ -102,8 +102,8 @@ Plan ended_at(Plan plan, Duration end) {
     return plan;
 }
 
-/// Returns a copy of the plan without the first `by` of its faults phase. The rest of the phase
-/// moves earlier by that time.
+/// Returns a copy of the plan in which the beginning of the faults phase is cut off. `by` is the
+/// length of the removed part. The rest of the phase moves earlier by that length.
 Plan begun_earlier(Plan plan, Duration by) {
     plan.phases.faults -= by;
     for (FaultPlan& fault : plan.faults) {
@@ -214,7 +214,8 @@ std::vector<Plan> round_send_times(const Plan& plan) {
         for (ProducerPlan& producer : round.producers) {
             for (SendPlan& send : producer.sends) send.at = rounded(send.at, unit);
         }
-        if (round == plan) break;  // Coarser units have already been tried.
+        // If rounding to this unit changes nothing, the finer units would change nothing either.
+        if (round == plan) break;
         plans.push_back(std::move(round));
     }
     return plans;

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 
 /// Encodes an outcome as CBOR, for the pipe from a worker to the hunt.
 std::string to_record(Outcome outcome);
-/// Returns std::nullopt if the record is damaged.
+/// Decodes the result of to_record(). Returns std::nullopt if the bytes are damaged.
 std::optional<Outcome> read_record(std::string_view record);
 
 }  // namespace assize::scenarios

@@ -34,7 +34,8 @@ public:
     }
 
 private:
-    /// Returns false if the hunt is over.
+    /// Handles the messages from the coordinating process (rank 0), and starts the jobs that it has
+    /// sent. Returns false if rank 0 has stopped the hunt or has been silent for too long.
     bool exchange_messages() {
         while (const auto message = ranks_.receive()) {
             silent_ = Stopwatch();

@@ -20,8 +20,8 @@ namespace assize::scenarios {
 /// responds later.
 class RankPool final : public JobPool {
 public:
-    /// Returns the seed from which any rank can create the job's plan. Returns std::nullopt if the
-    /// plan exists only on rank 0.
+    /// Returns the seed from which any process of the hunt can create the job's plan. Returns
+    /// std::nullopt if only the coordinating process (rank 0) has the plan.
     using SeedOf = std::function<std::optional<std::uint64_t>(std::uint64_t job)>;
 
     /// Requires: `ranks` and `local` must outlive this object. `local` must poll every kRankPollMs.
@@ -38,7 +38,8 @@ public:
 private:
     struct Remote {
         std::uint64_t workers = 0;
-        std::map<std::uint64_t, std::uint64_t> jobs = {};  // The rank's jobs, by seed.
+        /// The jobs that the remote process is running. Maps each seed to its job number.
+        std::map<std::uint64_t, std::uint64_t> jobs = {};
         Stopwatch silent = {};
     };
 

@@ -33,7 +33,7 @@ void clear_log() {
     lseek(STDERR_FILENO, 0, SEEK_SET);
 }
 
-/// Returns false if the parent has closed the socket.
+/// Reads exactly `size` bytes. Returns false if the parent process has closed the socket.
 bool read_all(int socket, void* into, std::size_t size) {
     auto* at = static_cast<char*>(into);
     while (size > 0) {
@@ -108,7 +108,8 @@ private:
         const pid_t parent = getpid();
         do {
             const pid_t child = fork();
-            if (child < 0) return *plan_;  // This process runs the job itself.
+            // If fork() fails, run the job in this process instead of in a child.
+            if (child < 0) return *plan_;
             if (child == 0) {
                 prctl(PR_SET_PDEATHSIG, SIGKILL);
                 if (getppid() != parent) _exit(0);
@@ -148,7 +149,7 @@ private:
 struct WorkerEnds {
     int socket;    // Job numbers come in, outcomes go out.
     int log;       // Receives standard output and standard error. It is emptied before each job.
-    pid_t parent;  // The worker ends when this process ends.
+    pid_t parent;  // The worker's parent process. The worker ends when its parent ends.
 };
 
 constexpr std::array kFatalSignals{SIGABRT, SIGSEGV, SIGBUS, SIGFPE, SIGILL};
@@ -275,7 +276,8 @@ WorkerProcess::WorkerProcess(const WorkerJobs& jobs) {
     const OwnedDescriptor of_child(ends[1]);
     log_ = OwnedDescriptor(memfd_create("worker", MFD_CLOEXEC));
     if (log_.get() < 0) fail("memfd_create");
-    std::fflush(stdout);  // Otherwise the child would inherit the buffered output.
+    // Flush before forking, so that the child does not inherit the buffered output.
+    std::fflush(stdout);
     const WorkerEnds worker{.socket = of_child.get(), .log = log_.get(), .parent = getpid()};
     process_ = fork();
     if (process_ < 0) fail("fork");

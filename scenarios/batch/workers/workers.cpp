@@ -31,7 +31,8 @@ void Workers::give(std::uint64_t job) {
     const auto seat =
         std::ranges::find_if(seats_, [](const WorkerSlot& each) { return !each.task; });
     INVARIANT(seat != seats_.end(), "give() requires has_room()");
-    // All processes are forked at once, so that they have the same memory.
+    // The first job forks all worker processes, so that they all start with the same copy of this
+    // process's memory.
     const bool is_first = std::ranges::none_of(
         seats_, [](const WorkerSlot& each) { return each.process != nullptr; });
     for (WorkerSlot& each : seats_) {
@@ -75,7 +76,7 @@ void Workers::wait_for_news() const {
     poll(sockets.data(), sockets.size(), options_.poll_ms);
 }
 
-/// Returns std::nullopt if the task is still running.
+/// Returns the outcome of the worker's task, or std::nullopt if the task is still running.
 std::optional<Outcome> Workers::look_at(WorkerSlot& seat) {
     WorkerProcess::Answer answer = seat.process->read();
     switch (answer.kind) {

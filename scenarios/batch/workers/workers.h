@@ -65,7 +65,8 @@ private:
     };
     struct WorkerSlot {
         std::unique_ptr<WorkerProcess> process = nullptr;
-        std::optional<Task> task = std::nullopt;  // Empty if the worker is free.
+        /// The worker's current task, or std::nullopt if the worker is free.
+        std::optional<Task> task = std::nullopt;
     };
 
     void begin(WorkerSlot& seat);

@@ -40,7 +40,8 @@ void add_hunt(Command& command) {
     add("--speed", options.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
         "N");
     add_set(command, options.settings);
-    // The help of --set needs its own example, because the default swarm accepts only a few keys.
+    // Replace the example in the help of --set. Without a scenario file, a hunt generates random
+    // scenarios, and --set then accepts only a few keys.
     command.parser->get_option("--set")->description(
         "Override a value, such as phases.faults=20s; may be repeated");
     add_broker_config(command, options.broker_config);

@@ -18,8 +18,9 @@ public:
     /// Requires: `world` outlives this object.
     explicit DownCounts(World& world) : world_(world) {}
 
-    /// Kills a process or starts its shutdown. A client that cannot shut down is killed. A process
-    /// that is already down can still lose its power or its disk.
+    /// Adds one reason for the process to be down, and kills the process or starts its shutdown. A
+    /// client that does not support an orderly shutdown is killed instead. kPowerLoss and kWipe
+    /// affect the host even if the process is already down.
     void bring_down(const std::string& name, Death death);
     /// Removes one reason for the process to be down. If no reason is left, restarts the process.
     /// If an orderly shutdown is still in progress, the restart waits until the shutdown has
@@ -28,7 +29,7 @@ public:
     void freeze(const std::string& name);
     void thaw(const std::string& name);
 
-    /// Restarts a process that has ended by itself, not because of a fault.
+    /// Restarts a process that is down, unless a fault still keeps it down.
     void revive_if_dead(const std::string& name);
     /// Shuts down a running node and starts it again.
     void restart(const std::string& name);

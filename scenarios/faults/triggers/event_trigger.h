@@ -32,8 +32,9 @@ private:
     const EventPattern& pattern_;
     const World& world_;
     std::uint64_t matches_ = 0;
-    /// The copies of the application whose next message may match. A copy is added when it sends
-    /// the request that EventPattern::after names. It is removed when one of its messages matches.
+    /// The instances of the user's application whose next message may match. An instance is added
+    /// when it sends a request of the API in EventPattern::after. It is removed when one of its
+    /// messages matches.
     std::set<std::pair<sim::ProcessId, sim::IncarnationId>> prepared_;
 };
 

@@ -14,11 +14,14 @@ namespace {
 
 constexpr std::uint16_t kFirstPortOfClients = 32768;
 
-// A ZooKeeper frame has its xid at the position where a Kafka response has its correlation id. Both
-// frames of the ZooKeeper handshake have 0 at that position.
+// The xid that marks a ZooKeeper watch notification.
+//
+// An xid is read like the correlation id of a Kafka response, because it has the same position in
+// the frame. Both frames of the ZooKeeper handshake have 0 at that position.
 constexpr std::int32_t kXidOfNotification = -1;
 
-/// Returns std::nullopt unless the frame travels between two ZooKeeper servers.
+/// Returns the protocol and packet type of a frame between two ZooKeeper servers. Returns
+/// std::nullopt for any other frame.
 std::optional<Asked> between_servers(const sim::FrameInTransit& frame) {
     namespace zab = model::zookeeper::zab;
     const sim::Port port = is_request(frame) ? frame.to.port : frame.from.port;

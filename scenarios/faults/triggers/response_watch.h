@@ -13,7 +13,7 @@
 
 namespace assize::scenarios {
 
-/// The properties of a request that rules about messages can match.
+/// The properties of a request by which a fault can select the request or its response.
 struct Asked {
     std::string_view api;             // For example "Produce" or "ZooKeeper" (see fault::Message).
     std::string_view operation = {};  // The ZooKeeper operation, such as "setData" or "PROPOSAL".
@@ -23,10 +23,11 @@ struct Asked {
     bool is(std::string_view name) const;
 };
 
-/// A network rule that matches responses to their requests, so that other rules can tell the API of
-/// a response. The watch does not change any traffic. Install the watch before the rules that use
-/// it, so that it sees each frame first. The watch remembers a request until the server sends the
-/// response or closes its end of the connection.
+/// Matches responses to their requests, so that a fault can tell the API of a response. The watch
+/// remembers a request until the server sends the response or closes its end of the connection.
+///
+/// The watch is a sim::Rule so that it sees all network traffic, but it changes nothing. Install it
+/// before the sim::Rule objects that use it, so that it sees each frame first.
 class ResponseWatch final : public sim::Rule, public sim::TraceSubscriber {
 public:
     /// Requires: `trace` outlives this object.
@@ -59,9 +60,11 @@ private:
     std::optional<std::pair<sim::MessageId, Asked>> answer_;  // The last response.
 };
 
-/// Returns true if a client sent the frame. Servers use lower port numbers than clients.
+/// Returns true if a client sent the frame. The port numbers show this, because servers use lower
+/// port numbers than clients.
 bool is_request(const sim::FrameInTransit& frame);
-/// Returns the properties of a request that rules can match.
+/// Returns the properties of the request in `frame` by which a fault can select it, such as its
+/// API.
 std::optional<Asked> asked_by(const sim::FrameInTransit& frame);
 
 }  // namespace assize::scenarios

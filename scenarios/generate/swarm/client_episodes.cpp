@@ -49,7 +49,8 @@ void producer_is_late(Episode& episode, Draws& draws) {
     } else {
         episode.add(late, timeout + 500_ms);
     }
-    // Later records can hide the damage that a late request causes, so some producers stop here.
+    // Later records can hide the damage that a late request causes. So sometimes limit the number
+    // of records, which makes the producer stop at about this time.
     if (gives_up && draws.percent(60)) {
         const sim::Duration active = episode.scenario().phases.warm_up + episode.now();
         producer.records = active * *producer.rate / 1_s + draws.number(1, 4);
@@ -95,8 +96,8 @@ void commit_is_late(Episode& episode, Draws& draws) {
     const sim::Duration until_sent = draws.duration(300_ms, 900_ms);
     episode.add(late, until_sent);
     episode.wait(until_sent);
-    // Stop the worker, so that the other worker takes over its partitions while the open
-    // transaction still contains offsets for them.
+    // Stop the pipeline worker whose commit is delayed. The other worker then takes over the
+    // partitions while the open transaction still contains offsets for them.
     episode.add(draw_stop(worker, draws), late.by);
     episode.wait(late.by + 1_s);
 }

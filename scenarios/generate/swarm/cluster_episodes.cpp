@@ -133,8 +133,8 @@ void isr_change_is_late(Episode& episode, Draws& draws) {
     if (!is_removal_late) episode.wait(absence);
     const sim::Duration until_proposed =
         is_removal_late ? absence : draws.duration(300_ms, 1500_ms);
-    // The fault `late` has no duration, so it also delays the following ISR change. Without a
-    // delay, that second change could undo the first.
+    // Add the delay of AlterPartition without an end time, so that it also applies to the next ISR
+    // change. If that next change were not delayed, it could undo the first change.
     episode.add(late);
     episode.wait(until_proposed);
     if (draws.percent(85)) episode.add(lag);

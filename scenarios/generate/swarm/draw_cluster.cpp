@@ -42,8 +42,8 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
 
 void draw_zookeeper_timeouts(std::int32_t session, Draws& draws, ClusterScenario& cluster) {
     set_ms(cluster.config, "zookeeper.session.timeout.ms", session);
-    // This timeout defaults to the session timeout, which is short here. A starting broker needs
-    // longer, because it must wait for the ensemble's first election.
+    // The connection timeout defaults to the session timeout, which is short in these runs. Set it
+    // higher, because a starting broker must wait for the ensemble's first election.
     set_ms(cluster.config, "zookeeper.connection.timeout.ms", 18'000);
     set_ms(cluster.config, "controller.socket.timeout.ms", draws.one_of({1000, 5000}));
     set_ms(cluster.config, "controlled.shutdown.retry.backoff.ms", 300);
@@ -59,11 +59,13 @@ void draw_kraft_timeouts(std::int32_t session, Draws& draws, Settings& config) {
     // default of 20 ms, this polling would take a quarter of the cost of a short run.
     set_ms(config, "controller.quorum.retry.backoff.ms", 100);
     set_ms(config, "controller.quorum.election.timeout.ms", 300);
-    // An idle voter waits 500 ms for each fetch response, so the timeout must be longer than that.
+    // When there are no new records, the quorum leader holds each fetch for 500 ms. The fetch
+    // timeout must be longer than that.
     set_ms(config, "controller.quorum.fetch.timeout.ms", 1000);
     set_ms(config, "controller.quorum.election.backoff.max.ms", 200);
     set_ms(config, "controller.quorum.request.timeout.ms", 800);
-    // By default, the no-op records of an idle controller cause a quarter of all messages.
+    // Usually make an idle controller write its no-op records less often. With Kafka's default
+    // interval, these records cause a quarter of all messages.
     if (draws.percent(75)) set_ms(config, "metadata.max.idle.interval.ms", 5000);
 }
 

@@ -20,7 +20,7 @@ void add(NameList& names, bool used, std::initializer_list<const char*> more) {
     if (used) names.insert(names.end(), more.begin(), more.end());
 }
 
-// --- The kinds, targets and moments that suit the features of the run.
+// --- Fault kinds, targets and triggers that suit the Features of the run.
 
 NameList node_faults(const Features& features, Draws& draws) {
     NameList kinds = draws.some_of<std::string>(
@@ -128,7 +128,8 @@ void slow_member(Draws& draws, Scenario& scenario) {
 
 // --- Episodes and phases.
 
-/// Makes every fault that has no duration end at the time `end`, instead of at healing.
+/// Makes every fault that has no duration end at the time `end`. Without this call, such a fault
+/// would last until the end of the faults phase.
 void end_faults(Scenario& scenario, sim::Duration end) {
     for (FaultPlan& fault : scenario.faults) {
         if (fault.lasts || kind_of(fault.action).lasting == model::Lasting::kAtOnce) continue;
@@ -155,8 +156,8 @@ auto draw_episode_kind(const Features& features, const Scenario& scenario, Draws
     return draws.one_of({&partitions_fail_in_turn, &disk_is_behind, &producer_is_late});
 }
 
-/// Repeats one kind of episode as often as it fits into the faults phase. Each repetition makes new
-/// random choices.
+/// Repeats one kind of episode (a sequence of related faults) as often as it fits into the faults
+/// phase. Each repetition makes new random choices.
 void add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
     constexpr sim::Duration kAfterLast = 200_ms;
     Episode first(scenario, draws.duration(0_s, 500_ms));
@@ -202,8 +203,8 @@ void add_streams(const Features& features, const Draws& source, Scenario& scenar
 
 // --- Runs that resemble a user's first scenarios, and use Kafka's long default timeouts.
 //
-// With long timeouts, a fault can end before the cluster notices it. The cluster can also react to
-// a fault only after healing. Runs with short timeouts miss both of these cases.
+// Long timeouts cover two cases that short timeouts miss. A fault can end before the cluster
+// notices it. The cluster can also react to a fault late, after all faults have been repaired.
 
 FaultAction draw_ordinary_action(const Features& features, Draws& draws) {
     std::vector<Target> targets{"leader(orders-0)", "leader(orders-0)", "followers(orders-0)",
@@ -253,9 +254,9 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
     // Other faults often disturb the sequence of an episode, so most episodes run alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
     if (needs_streams || draws.percent(10)) return add_streams(features, source, scenario);
-    // Sometimes add operator actions, but no other random faults. This can reveal a node that has
-    // missed the operator's change. Other faults would hide that bug, because they soon cause an
-    // election or a rebalance.
+    // Sometimes add administrative actions, but no other random faults. This can reveal a node that
+    // has missed an administrative change. Other faults would hide that bug, because they soon
+    // cause an election or a rebalance.
     if (draws.percent(15)) {
         scenario.random_faults.push_back(operations(features, source.split("operator")));
     }

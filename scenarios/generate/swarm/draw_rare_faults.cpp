@@ -1,9 +1,9 @@
-// This file draws the faults and operator actions that the random fault streams and the episodes do
-// not include.
+// This file draws rare faults and administrative actions. Neither the [[random_faults]] tables nor
+// the episodes (sequences of related faults) include them.
 //
-// The action add_partitions can imitate a tool from before Kafka 2.8, but this file never draws
-// that form. It triggers the known bug topic-id-dropped, after which consumers fetch without a
-// pause. Such a run costs as much as a hundred other runs.
+// One form of add_partitions is deliberately never drawn: the form that imitates a tool from before
+// Kafka 2.8. It triggers the known bug topic-id-dropped, after which consumers fetch without a
+// pause. Such a run would cost as much as a hundred other runs.
 
 #include <string>
 #include <vector>
@@ -82,8 +82,8 @@ void corrupt_link(Episode& episode, Draws& draws, sim::Duration lasts) {
                 lasts);
 }
 
-/// Makes one operation on one kind of file fail, hang or read a flipped bit. Note that a node reads
-/// most files only when it starts.
+/// Makes one operation on one kind of file fail, hang or read a flipped bit. A node reads most
+/// files only when it starts, so a fault on reads often needs a restart to have an effect.
 void spoil_files(Episode& episode, Draws& draws, sim::Duration lasts) {
     using enum sim::DiskOperation;
     const ClusterScenario& cluster = episode.scenario().cluster;

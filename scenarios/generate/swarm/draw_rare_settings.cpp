@@ -19,8 +19,8 @@ namespace {
 
 using model::config::Settings;
 
-// These tables contain rows for draw_key_values(). The values are chosen so that they take effect
-// within one run.
+// Each string in the tables below lists settings and their possible values, separated by "|" (see
+// draw_key_values()). The values are chosen so that they take effect before a run ends.
 
 /// The settings that can be changed while a broker is running.
 constexpr std::string_view kRareDynamicKeys[] = {
@@ -91,8 +91,8 @@ Settings draw_key_values(std::string_view row, Draws& draws) {
     return drawn;
 }
 
-/// Adds the settings of some random rows to `config`. Keys that are already set keep their values,
-/// because other random choices depend on them.
+/// Picks some of the `rows` at random, draws values for their settings, and adds these to `config`.
+/// Keys that are already set keep their values, because other random choices depend on them.
 void set_rare_keys(std::span<const std::string_view> rows, Draws& draws, Settings& config) {
     for (const std::string_view row : rows) {
         if (draws.percent(15)) config.merge(draw_key_values(row, draws));
@@ -123,7 +123,7 @@ void vary_producer(Draws& draws, ProducerScenario& producer) {
     set_rare_keys(kRareClientKeys, draws, producer.config);
     set_rare_keys(kRareProducerKeys, draws, producer.config);
     if (!draws.percent(15)) return;
-    // Brokers reject a timestamp that is more than one hour in the future.
+    // Stay below one hour in the future, because brokers reject later timestamps.
     const std::vector<RecordTimestamp> offsets{
         {.distance = -7200_s}, {.distance = -1_s}, {}, {.distance = 1800_s}};
     producer.timestamps = draws.some_of(offsets, 40);
@@ -132,8 +132,8 @@ void vary_producer(Draws& draws, ProducerScenario& producer) {
 void vary_consumer(Draws& draws, ConsumerScenario& consumer) {
     set_rare_keys(kRareClientKeys, draws, consumer.config);
     set_rare_keys(kRareConsumerKeys, draws, consumer.config);
-    // Small fetches never reach fetch.min.bytes, so a long wait would make the consumer fall
-    // behind.
+    // A fetch that returns less than fetch.min.bytes waits for the full fetch.max.wait.ms. Keep
+    // that wait short, because the consumer would otherwise fall behind.
     if (consumer.config.contains("fetch.min.bytes")) consumer.config["fetch.max.wait.ms"] = "25";
     if (!consumer.group) return;
     if (draws.percent(15)) consumer.concurrent = true;
@@ -197,8 +197,8 @@ void add_second_topic(Draws draws, Scenario& scenario) {
 
 // --- Limits that are so small that caches, buffers, indexes and epochs overflow within one run.
 
-// These tables contain rows for draw_key_values(). The text of a row is also the name of the row's
-// random stream.
+// Each string in the tables below lists settings and their possible values (see draw_key_values()).
+// The string also names its own random stream, so editing it changes the values that are drawn.
 
 constexpr std::string_view kSmallBrokerLimits[] = {
     "max.incremental.fetch.session.cache.slots=0|1|2",
@@ -207,9 +207,9 @@ constexpr std::string_view kSmallBrokerLimits[] = {
     "replica.fetch.response.max.bytes=1|400",
     "log.index.size.max.bytes=96|240 log.index.interval.bytes=100",
     "log.cleaner.dedupe.buffer.size=96|240",
-    // This row makes compaction run on the coordinators' logs. Compaction needs closed segments,
-    // but the segment size of these logs cannot be below 1 MiB. The row therefore rolls segments by
-    // time.
+    // The next settings make compaction run on the coordinators' logs. Compaction needs closed
+    // segments, but the segment size of these logs cannot be below 1 MiB. So log.roll.ms closes the
+    // segments by time instead.
     "log.roll.ms=1000|3000 log.cleaner.backoff.ms=300 log.cleaner.min.cleanable.ratio=0.05 "
     "log.cleaner.delete.retention.ms=2000|60000",
     "producer.id.expiration.ms=4000 producer.id.expiration.check.interval.ms=500",
@@ -301,7 +301,7 @@ void draw_limits(const Features& features, const Draws& source, Scenario& scenar
     if (!features.has_transactions() || !epochs.percent(60)) return;
     // Start the producer epoch close to its maximum, so that it overflows during the run. With
     // transaction.version=2, every transaction increments the epoch. With older versions, only
-    // failures increment it, so fewer epochs are left.
+    // failures increment it, so the epoch must start even closer to the maximum.
     const std::int32_t left =
         epochs.number(0, features.old_protocols || features.has_zookeeper() ? 2 : 20);
     cluster.first_producer_epoch = static_cast<std::int16_t>(32766 - left);

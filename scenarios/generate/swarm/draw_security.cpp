@@ -43,7 +43,7 @@ void draw_logins(const Features& features, Draws draws, Scenario& scenario) {
     for (PipelinePlan& each : scenario.pipelines) each.user = kReader;
 }
 
-/// Returns a pattern that matches the name.
+/// Returns a random ACL resource pattern that matches `name`: a literal, a prefix or the wildcard.
 std::string draw_pattern(const std::string& name, Draws& draws) {
     return draws.one_of<std::string>({name, name, name.substr(0, 1) + "*", name + "*", "*"});
 }
@@ -130,7 +130,8 @@ fault::LogIn draw_login(const Scenario& scenario, Draws& draws) {
     return login;
 }
 
-/// Adds at most one security-related action that applies to the cluster's configuration.
+/// Adds at most one security action, such as a login or an ACL change. An action is chosen only if
+/// the cluster has the security feature that it needs.
 void add_security_change(Episode& episode, Draws& draws) {
     const SecurityPlan& security = episode.scenario().security;
     const sim::Duration lasts = draws.one_of({10_ms, 300_ms, 1_s, 3_s});
@@ -159,8 +160,8 @@ void add_security_change(Episode& episode, Draws& draws) {
     }
 }
 
-/// Draws quotas that throttle clients within one run. The rates are lower than the rates of most
-/// workloads, and the quota windows are short.
+/// Draws quotas that are tight enough to throttle clients even in a short run. The rates are lower
+/// than the rates of most workloads, and the quota windows are short.
 void draw_quotas(Draws draws, Scenario& scenario) {
     scenario.cluster.config["quota.window.num"] = draws.one_of<std::string>({"2", "2", "3"});
     // Keep batches small. A consumer can never fetch a batch that is larger than its quota for all

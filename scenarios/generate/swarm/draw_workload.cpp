@@ -21,13 +21,13 @@ void compact(const Features& features, Draws draws, model::config::Settings& con
     config["cleanup.policy"] = features.retention ? "compact,delete" : "compact";
     config["segment.ms"] = draws.one_of<std::string>({"300", "800"});
     config["min.cleanable.dirty.ratio"] = "0.05";
-    // With the last value, no tombstone may be removed during the whole run. Only such a long value
-    // reveals every tombstone that a broker removes too early.
+    // The value 600000 is longer than the run, so a broker must keep every tombstone. Only with
+    // such a long value can every tombstone that is removed too early be detected.
     config["delete.retention.ms"] = draws.one_of<std::string>({"300", "1000", "8000", "600000"});
 }
 
-// Sets small segments and a short retention. A batch must fit into a segment, so the producers
-// below limit their `batch.size`.
+// Sets small segments and a short retention. A batch must fit into a segment, so producer_config()
+// also limits `batch.size` in such runs.
 void retain_little(Draws draws, model::config::Settings& config) {
     config["internal.segment.bytes"] = "4096";
     if (draws.percent(70)) config["retention.bytes"] = draws.one_of<std::string>({"4096", "12288"});
@@ -47,12 +47,12 @@ TopicPlan draw_topic(std::string_view name, const Features& features, Draws& dra
     }
     topic.config["min.insync.replicas"] = std::to_string(minimum);
     if (features.compaction) compact(features, draws.split("compaction"), topic.config);
-    // The output topic rarely has a short retention, because workers cannot restore their state
-    // from deleted output records.
+    // Give the pipeline's output topic a short retention less often than the input topic. The
+    // pipeline's workers restore their state from the output, and cannot if it has been deleted.
     if (features.retention && (name == kInput || draws.split("results").percent(30))) {
         retain_little(draws.split("retention"), topic.config);
     }
-    // With this limit, producers must split batches that have more than three records.
+    // Occasionally set a size limit that makes producers split batches of more than three records.
     if (draws.percent(4)) topic.config["max.message.bytes"] = "500";
     return topic;
 }
@@ -168,7 +168,8 @@ void add_group(const Features& features, Draws draws, Scenario& scenario) {
     scenario.consumers.push_back(members);
     if (!draws.percent(30)) return;
     members.count = 1;
-    // These times fit into the shortest faults phase (kShortestFaultsOfSwarm).
+    // The join and leave times below are early enough to fit into even the shortest faults phase
+    // (kShortestFaultsOfSwarm).
     members.joins = {draws.duration(500_ms, 1500_ms)};
     members.config.erase("group.instance.id");
     if (draws.percent(50))

@@ -95,7 +95,8 @@ void controller_is_replaced(Episode& episode, Draws& draws);
 /// A broker registers again so quickly that requests for its previous registration are still in
 /// flight.
 void broker_bounces(Episode& episode, Draws& draws);
-/// Several brokers lose their sessions, one after another. Afterwards an ISR has to change.
+/// Several brokers lose their ZooKeeper sessions, one after another. A follower is then cut off
+/// from its leader, which forces an ISR change.
 void sessions_expire(Episode& episode, Draws& draws);
 /// A ZooKeeper server misses some writes, and servers fail while it catches up.
 /// Requires: The ensemble has more than one server.

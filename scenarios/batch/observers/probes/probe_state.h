@@ -41,7 +41,7 @@ struct ProbeState {
         std::vector<sim::ProcessId> leaders = {};
         std::int32_t leader_epoch = -1;      // The newest epoch in which a replica was the leader.
         std::int64_t consumed = 0;           // The highest position of a consumer.
-        std::vector<std::int32_t> isr = {};  // As last decided by a controller.
+        std::vector<std::int32_t> isr = {};  // The latest ISR that a controller has decided.
         std::vector<std::int32_t> elr = {};
     };
     struct Transaction {
@@ -59,8 +59,9 @@ struct ProbeState {
     Table<sim::NameId, Partition> partitions = {};      // By "topic-partition".
     Table<sim::NameId, Transaction> transactions = {};  // By transactional id.
     Table<sim::ProcessId, Process> processes = {};
-    std::vector<std::int32_t> fenced_brokers = {};  // As last decided by a controller.
-    std::vector<sim::HostId> power_losses = {};     // Hosts that lost power at any time.
+    /// The brokers that are fenced, according to the latest decisions of the controllers.
+    std::vector<std::int32_t> fenced_brokers = {};
+    std::vector<sim::HostId> power_losses = {};  // Hosts that lost power at any time.
     /// The controllers that became active and have not resigned.
     std::vector<sim::ProcessId> active_controllers = {};
     std::int32_t metadata_epoch = 0;  // The newest epoch of the metadata quorum that had a leader.

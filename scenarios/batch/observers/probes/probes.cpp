@@ -31,8 +31,8 @@ ProbeRecorder::~ProbeRecorder() {
 void ProbeRecorder::on_event(const sim::Event& event) {
     for (Watch& watch : watches_[event.kind.name_hash % kSlots]) {
         if (watch.kind != &event.kind) continue;
-        // The rules compare the event with the earlier state, so they run before the state is
-        // updated.
+        // Check the probes' conditions before updating `probe_state_`, because the conditions
+        // compare the event with the state before the event.
         std::erase_if(watch.rules, [&](const probes::Rule* rule) {
             if (!rule->holds(event, probe_state_)) return false;
             reached_.emplace_back(rule->name);

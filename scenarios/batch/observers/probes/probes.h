@@ -23,8 +23,9 @@ struct Probe {
 /// Returns all probes, sorted by name.
 const std::vector<Probe>& all_probes();
 
-/// Records which probes a run reaches. Each event costs only one table lookup, because the rules
-/// are indexed by the kind of event. A rule is removed once its probe has been reached.
+/// Records which coverage probes a run reaches. Each event costs only one table lookup, because the
+/// probes' conditions are indexed by the kind of event. Once a probe has been reached, its
+/// condition is no longer checked.
 class ProbeRecorder final : public sim::TraceSubscriber {
 public:
     /// Subscribes to the trace.
@@ -40,10 +41,10 @@ public:
     std::vector<std::string> reached() const;
 
 private:
-    /// The rules and state updates for one kind of event.
+    /// The probe conditions to check, and the ProbeState updates to make, for one kind of event.
     struct Watch {
         const sim::FactKind* kind;
-        /// The rules whose probes have not been reached yet.
+        /// The definitions of the probes that the run has not reached yet.
         std::vector<const probes::Rule*> rules = {};
         std::vector<const probes::Memory*> memories = {};
     };

@@ -10,8 +10,9 @@
 namespace assize::scenarios::probes {
 namespace {
 
-/// Creates a rule from a lambda without captures. The lambda's signature is `bool(const F&)` or
-/// `bool(const F&, const sim::Event&, const ProbeState&)`.
+/// Defines a probe that a run reaches when an event of type F meets a condition. The condition is a
+/// lambda without captures. Its signature is `bool(const F&)` or `bool(const F&, const sim::Event&,
+/// const ProbeState&)`.
 template <sim::Fact F, class Condition>
 constexpr Rule rule(std::string_view name, std::string_view meaning, Condition) {
     return {name, meaning, &sim::kFactKind<F>,

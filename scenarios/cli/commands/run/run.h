@@ -5,8 +5,8 @@
 
 namespace assize::scenarios {
 
-/// Declares the command `run`. If `prepare` is null, the command has the same help but rejects
-/// --on.
+/// Declares the command `run`. `prepare` implements --on, which runs the scenario on a real Kafka.
+/// If `prepare` is null, the help still lists --on, but the command rejects the option.
 void add_run_with(Command& command, PrepareRealRun* prepare);
 
 }  // namespace assize::scenarios

@@ -123,7 +123,8 @@ std::vector<MemberStatus> members_in(const model::group::GroupShard& shard,
     std::vector<MemberStatus> members;
     for (const auto& member : shard.describe(group.group_id).members) {
         members.push_back({member.member_id, member.client_id});
-        // Kafka Connect uses a different format for assignments.
+        // Decode only the assignments of consumers. Other kinds of groups, such as Kafka Connect,
+        // use a different format.
         if (group.protocol_type != "consumer") continue;
         const auto assignment = model::group::decode_assignment(member.member_assignment);
         if (assignment) members.back().assignment = model::group::partitions_of(*assignment);
@@ -226,7 +227,8 @@ ClusterView::ClusterView(const World& world, Viewpoint viewpoint) : viewpoint_(v
     if (!source_) return;
     const model::broker::NodeView& node = *cluster.view(*source_);
     image_ = node.image();
-    // With ZooKeeper, the brokers receive configuration changes directly, not from the controller.
+    // With ZooKeeper, configuration changes are not part of the controller's metadata, because
+    // brokers receive them directly. So take the configurations from the node's broker.
     if (cluster.has_zookeeper()) image_.configs = node.running_broker()->replicas().image().configs;
 }
 
@@ -250,7 +252,8 @@ const model::replication::Partition* ClusterView::leader(std::string_view topic,
     const auto* state = known ? known->partition(index) : nullptr;
     const auto* named = state ? replica(state->leader, topic, index) : nullptr;
     if (!named || !named->is_leader()) return nullptr;
-    // ListOffsets fails with OFFSET_NOT_AVAILABLE until a new leader knows the high watermark.
+    // A client cannot see the offsets of a new leader, because ListOffsets fails with
+    // OFFSET_NOT_AVAILABLE until that leader knows the high watermark.
     const bool is_new = named->log()->high_watermark() < named->leader_state()->start();
     return viewpoint_ == Viewpoint::kClient && is_new ? nullptr : named;
 }

@@ -40,12 +40,13 @@ class ClusterView {
 public:
     ClusterView(const World& world, Viewpoint viewpoint);
 
-    /// Returns the node that provided the metadata. If there is no such node, the image is empty.
+    /// Returns the name of the node that provided image(). If no node has metadata, returns
+    /// std::nullopt, and image() is empty.
     const std::optional<std::string>& source() const { return source_; }
     const model::metadata::MetadataImage& image() const { return image_; }
 
-    // Both functions return null if the broker is not visible. replica() also returns null if the
-    // broker has no log for the partition.
+    // broker() and replica() return null if the broker is not running, or is not visible from the
+    // Viewpoint. replica() also returns null if the broker has no log for the partition.
 
     const model::broker::Broker* broker(std::optional<model::BrokerId> id) const;
     const model::replication::Partition* replica(std::optional<model::BrokerId> id,
@@ -78,8 +79,8 @@ struct NodeStatus : ProcessStatus {
     std::vector<std::string_view> roles = {};  // "broker", "controller", "zookeeper".
     std::optional<std::string> rack = {};
     std::optional<std::string> address = {};  // The address that real clients connect to.
-    /// True if the broker is fenced or not registered. Empty if the node is not a broker, or if no
-    /// metadata is available.
+    /// True if the broker is fenced or not registered. The value is std::nullopt if the node is not
+    /// a broker, or if no metadata is available.
     std::optional<bool> fenced = {};
     bool is_active_controller = false;
     bool is_zookeeper_leader = false;

@@ -16,7 +16,7 @@ namespace assize::scenarios::monitor {
 
 namespace {
 
-/// The most bytes that one call reads and decompresses.
+/// The maximum number of bytes that one call of read_last_records() reads and decompresses.
 constexpr std::size_t kTailBytesMax = 16 << 20;
 
 std::optional<ShownBytes> beginning_of(std::optional<std::span<const std::byte>> bytes) {

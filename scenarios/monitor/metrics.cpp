@@ -78,7 +78,8 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
 
 using Samples = std::vector<prometheus::ClientMetric>;
 using SampleLabels = std::vector<prometheus::ClientMetric::Label>;
-using SampleValue = std::optional<std::int64_t>;  // Empty if the series is absent.
+/// The value of one sample. With std::nullopt, the series is left out of the scrape.
+using SampleValue = std::optional<std::int64_t>;
 using Sampler = std::function<void(const Scrape&, Samples&)>;
 
 /// Adds a sample. Both its gauge value and its counter value are set, and the type of the metric
@@ -257,8 +258,8 @@ void sample_durations(const NodeReport& node, Samples& samples) {
 
 struct MetricRow {
     const char* name;
-    /// Must not contain quotes or backslashes, because the Prometheus and OpenMetrics formats
-    /// escape them differently.
+    /// The help text of the metric. It must not contain quotes or backslashes, because the
+    /// Prometheus and OpenMetrics formats escape these characters differently.
     const char* help;
     Sampler sample;
     prometheus::MetricType type = prometheus::MetricType::Gauge;

@@ -44,7 +44,8 @@ struct NodeReport {
     std::string name;
     NodeCounts counts;
     std::map<std::string, AppendCounts> appends_by_topic = {};
-    /// Empty if the node is not a running broker.
+    /// One report for each replica on the node, or std::nullopt if the node is not a running
+    /// broker.
     std::optional<std::vector<ReplicaReport>> replicas = {};
     std::optional<ControllerReport> controller = {};
 };

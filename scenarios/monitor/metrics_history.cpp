@@ -35,8 +35,8 @@ void MetricsHistory::after_step(const World& world) {
     }
     if (now < next_) return;
     add(next_, read_scrape(world, *counters_));
-    // Double the interval only if the scrape that was just added would be kept. The samples may
-    // therefore exceed kSamplesMax for a while.
+    // Doubling the interval drops every second scrape. Double it only if the scrape that was just
+    // added would be kept. The number of samples may therefore exceed kSamplesMax for a while.
     while (samples_ > kSamplesMax && next_ % (2 * interval_) == 0) double_interval();
     next_ += interval_;
 }
@@ -85,8 +85,9 @@ sim::Result<void, std::string> MetricsHistory::write(OutputFile& file) const {
                     sample.histogram = {point.buckets.back().cumulative_count, point.value,
                                         point.buckets};
                 }
-                // The Prometheus and OpenMetrics formats write samples in the same way, except that
-                // OpenMetrics expects the timestamp in seconds.
+                // The field is meant for milliseconds, but we store seconds, as OpenMetrics
+                // expects. In all other respects, the Prometheus serializer writes valid
+                // OpenMetrics samples.
                 sample.timestamp_ms = epoch + point.second;
             }
             const std::string text = prometheus::TextSerializer().Serialize(one);

@@ -49,7 +49,7 @@ private:
     void double_interval();
 
     std::optional<NodeCounters> counters_;
-    /// The families are stored without their samples.
+    /// The name, type and help text of each metric. The samples are stored in `series_` instead.
     std::vector<prometheus::MetricFamily> families_;
     std::vector<Series> series_;  // One entry for each entry of `families_`.
     std::size_t samples_ = 0;

@@ -28,7 +28,7 @@ Json value_json(const model::TopicPartition& partition) {
 Json value_json(const ShownBytes& bytes) {
     const bool is_cut = bytes.first.size() < bytes.size;
     std::string_view text = bytes.first;
-    // The size limit may have cut the last UTF-8 character in half.
+    // The size limit may have cut the last UTF-8 character in half. Remove its remaining bytes.
     for (int i = 0; is_cut && i < 3 && !sim::is_utf8(text); ++i) text.remove_suffix(1);
     Json json = sim::is_utf8(text)
                     ? Json{{"text", text}}

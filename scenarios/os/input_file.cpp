@@ -12,7 +12,7 @@ namespace assize::scenarios {
 sim::Result<std::ifstream, std::string> open_input(const std::string& path) {
     errno = 0;
     std::ifstream file(path, std::ios::binary);
-    // A directory can be opened, but not read.
+    // Try to read one byte, to detect a directory. Opening a directory succeeds, but reading fails.
     if (file) file.peek();
     if (!file.is_open() || file.bad()) {
         return sim::Failure(fmt::format("cannot read {}: {}", path, std::strerror(errno)));

@@ -84,8 +84,8 @@ sim::Result<ListeningPort, std::string> ListeningPort::open(const std::string& a
     set_socket_option(bound, SOL_SOCKET, SO_REUSEADDR, 1);
     if (bind(bound.get(), &local.any, size) != 0) return failure();
     if (port == 0) {
-        // Linux has chosen the port. It would release such a port as soon as the socket stops
-        // listening. To keep the port, bind it again with its explicit number.
+        // Linux has chosen a free port, and would release it as soon as the socket stops listening.
+        // To keep the port, bind it again with its explicit number.
         if (getsockname(bound.get(), &local.any, &size) != 0) return failure();
         return open(address, ntohs(local.v4.sin_port));
     }

@@ -11,7 +11,7 @@
 
 namespace assize::scenarios {
 
-/// The target that selects all copies of the application.
+/// The fault target that selects all running instances ("copies") of the user's application.
 inline constexpr std::string_view kAppTarget = "app";
 inline constexpr std::string_view kRandomApp = "random app";
 inline constexpr std::int32_t kAppCopiesMost = 32;
@@ -42,14 +42,15 @@ struct DeliveryPlan {
     bool operator==(const DeliveryPlan&) const = default;
 };
 
-/// When an `assize serve` session ends. A session always ends when all copies of the application
-/// have exited. With kCaughtUp, it also ends when the copies have caught up with their input.
+/// When an `assize serve` session ends. A session always ends when all instances of the user's
+/// application have exited. With kCaughtUp, it also ends when they have caught up with their input.
 enum class AppUntil : std::uint8_t { kCaughtUp, kExit };
 
-/// The table [app]. It describes the application that `assize serve` runs as its COMMAND.
+/// The table [app] of a scenario file. It describes the user's application, which is started by
+/// `assize serve SCENARIO -- COMMAND`.
 struct AppPlan {
     std::int32_t copies = 1;
-    /// The default is kCaughtUp if the scenario has producers.
+    /// When `assize serve` stops. The default is kCaughtUp if the scenario has producers.
     std::optional<AppUntil> until = std::nullopt;
     /// The longest time that the application may make no progress while the cluster is healthy.
     sim::Duration timeout = sim::Duration::seconds(60);
@@ -59,8 +60,8 @@ struct AppPlan {
     bool operator==(const AppPlan&) const = default;
 };
 
-/// Returns the name of a copy of the application, such as "app-1". Copies are counted from 1. The
-/// copy's process and its host both have this name.
+/// Returns the name of one instance ("copy") of the user's application, such as "app-1". Instances
+/// are counted from 1. The instance's process and its host both have this name.
 inline std::string name_of_copy(std::int32_t copy) {
     return std::string(kAppTarget) + "-" + std::to_string(copy);
 }
@@ -71,7 +72,8 @@ inline std::vector<std::string> names_of_copies(const std::optional<AppPlan>& ap
     }
     return names;
 }
-/// Returns true if `name` is "app-" followed by a number. It does not check that the copy exists.
+/// Returns true if `name` is "app-" followed by a number. Does not check that the user's
+/// application has an instance with this number.
 constexpr bool is_name_of_copy(std::string_view name) {
     return name.size() > 4 && name.starts_with("app-") &&
            name.find_first_not_of("0123456789", 4) == std::string_view::npos;

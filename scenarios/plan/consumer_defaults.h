@@ -4,9 +4,9 @@
 
 namespace assize::scenarios::format {
 
-/// A consumer setting that has two different defaults. If a scenario file or a plan file omits the
-/// key, the value is `in_file`. If a Plan object omits the key, the value is Kafka's default,
-/// `in_kafka`. Assize therefore always writes the key when it saves a plan.
+/// A consumer setting whose default in Assize's files differs from its default in Kafka. If a
+/// scenario file or a plan file omits the key, the value is `in_file`. If a Plan object omits the
+/// key, the value is `in_kafka`. So Assize always writes the key when it saves a Plan to a file.
 struct ConsumerDefault {
     const char* key;
     const char* in_file;
@@ -15,7 +15,8 @@ struct ConsumerDefault {
 
 /// With Kafka's default, a consumer would skip the records that were written before it started.
 inline constexpr ConsumerDefault kFromEarliest{"auto.offset.reset", "earliest", "latest"};
-/// With Kafka's default, a pipeline would process the records of aborted transactions.
+/// Pipelines use read_committed by default. If they used Kafka's default, they would process the
+/// records of aborted transactions.
 inline constexpr ConsumerDefault kOnlyCommitted{"isolation.level", "read_committed",
                                                 "read_uncommitted"};
 

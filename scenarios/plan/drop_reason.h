@@ -7,7 +7,7 @@
 
 namespace assize::scenarios::serve {
 
-/// The reason why the gateway ended the connection of a real client.
+/// The reason why `assize serve` closed the connection of a real client.
 enum class DropReason : std::uint8_t {
     kBadSize,  // The size of a frame is negative, or exceeds `socket.request.max.bytes`.
     kHalfFrame,

@@ -33,14 +33,14 @@ struct SendPlan {
     std::string topic;
     std::optional<std::int32_t> partition = std::nullopt;  // If empty, the partitioner chooses.
     std::optional<std::string> key = std::nullopt;
-    /// The size of the value, or kTombstone for a null value. A tombstone stores
-    /// "<producer>/<number>" in a header.
+    /// The size of the value, or kTombstone for a null value. A null value cannot hold the record's
+    /// identifier, "<producer>/<number>", so a tombstone stores the identifier in a header.
     std::int32_t value_bytes = 100;
     bool operator==(const SendPlan&) const = default;
 };
 
-/// A rule that describes a producer's sends. SendStream draws the individual sends from the rule
-/// during the run.
+/// Describes a producer's sends by their rate or interval, instead of listing each send. SendStream
+/// generates the individual sends from this description during the run.
 /// Invariant: Exactly one of `rate` and `every` is set.
 struct SendRule {
     std::string topic = {};
@@ -48,7 +48,8 @@ struct SendRule {
     /// The average number of records per second. The records are sent at random times.
     std::optional<std::int64_t> rate = std::nullopt;
     std::optional<sim::Duration> every = std::nullopt;
-    /// Records are sent in the interval [from, until), measured from the start of the warm-up.
+    /// Records are sent from the time `from` until just before the time `until`. Both times are
+    /// measured from the start of the warm-up.
     sim::Duration from = sim::Duration::zero();
     sim::Duration until = sim::Duration::zero();
     std::optional<std::int64_t> records = std::nullopt;  // The maximum number of records.
@@ -73,8 +74,8 @@ struct ClientHost {
     /// The bandwidth of the host's network interface, in bytes per second in each direction. If
     /// this is empty, only the links limit the bandwidth.
     std::optional<std::int64_t> bandwidth = std::nullopt;
-    /// The rack of the host. If this is empty, a consumer is in the rack that its `client.rack`
-    /// setting names. Other clients then have no rack.
+    /// The rack of the host. If this is not set, a consumer is in the rack that its `client.rack`
+    /// setting names, and any other client has no rack.
     std::optional<std::string> rack = std::nullopt;
     bool operator==(const ClientHost&) const = default;
 };
@@ -143,11 +144,11 @@ struct MembershipPlan {
     /// If this is set, the consumer subscribes to all topics that match the pattern.
     std::optional<std::string> pattern = std::nullopt;
     Commits commits = Commits::kAuto;
-    /// If false, the application commits offsets without a leader epoch (KIP-320).
+    /// If false, the consumer commits offsets without a leader epoch (KIP-320).
     bool commit_leader_epoch = true;
     sim::Duration processing = sim::Duration::zero();  // The time to process one record.
-    /// If true, a worker processes the records while the application continues to poll. If false,
-    /// the application processes all records from one poll() before it polls again.
+    /// If true, the records are processed in the background while the consumer continues to poll.
+    /// If false, all records from one poll() are processed before the next poll().
     bool concurrent = false;
     /// When the consumer joins and leaves, measured from the start of the faults phase. By default,
     /// the consumer joins at the beginning of the warm-up, and never leaves.
@@ -161,7 +162,8 @@ struct ConsumerPlan {
     std::string name;  // For example "consumer-1".
     model::config::Settings config = {};
     ClientHost host = {};
-    std::vector<std::string> topics = {};  // Empty if the membership has a pattern.
+    /// The topics to read. The list is empty if the consumer subscribes by `membership->pattern`.
+    std::vector<std::string> topics = {};
     std::optional<MembershipPlan> membership = std::nullopt;
     std::string user = {};  // An empty name means kDefaultUser.
     bool operator==(const ConsumerPlan&) const = default;
@@ -173,9 +175,9 @@ enum class PipelineOffsets : std::uint8_t {
     kByConsumer,     // The consumer commits the offsets after that transaction.
 };
 
-/// An application that reads topics as a consumer group, creates one output record for each input
-/// record, and writes the outputs in transactions. The application keeps a state for each key, and
-/// includes that state in its output records.
+/// A simulated application that reads topics as a consumer group, creates one output record for
+/// each input record, and writes the outputs in transactions. The application keeps a state for
+/// each key, and includes that state in its output records.
 struct PipelinePlan {
     std::string name;                    // The workers are named "<name>-1", "<name>-2" and so on.
     std::string group = {};              // The group.id.
@@ -189,7 +191,8 @@ struct PipelinePlan {
     /// If false, the workers do not pass the consumer's group metadata to their transactions
     /// (KIP-447).
     bool group_metadata = true;
-    /// If false, commits contain no leader epochs for the inputs or for the outputs.
+    /// If true, each offset commit contains the leader epoch of the input partition. Its metadata
+    /// field also contains the leader epochs of the output partitions. If false, both are omitted.
     bool commit_leader_epoch = true;
     sim::Duration processing = sim::Duration::zero();  // The time to process one record.
     /// When the workers join and leave, measured from the start of the faults phase. Each list is
@@ -215,8 +218,8 @@ std::optional<sim::Duration> time_of_client(const std::vector<sim::Duration>& ti
 
 /// One process of a pipeline.
 struct WorkerPlan {
-    std::string name;              // For example "accounting-1".
-    std::string transactional_id;  // For example "accounting-1".
+    std::string name;  // The pipeline's name plus the worker's number, such as "accounting-1".
+    std::string transactional_id;  // The pipeline's transactional id plus the worker's number.
     std::optional<sim::Duration> joins;
     std::optional<sim::Duration> leaves;
     model::config::Settings consumer;  // The complete Kafka settings, as from settings_of().
@@ -224,24 +227,28 @@ struct WorkerPlan {
 };
 std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline);
 
-/// A pattern that matches either events in the trace or messages of the application.
+/// A pattern that matches either events in the trace, or the Kafka requests and responses of the
+/// user's application.
 /// Invariant: Exactly one of `event`, `request` and `response` is not empty.
 struct EventPattern {
     std::string event = {};                   // The name of the event, such as "batch_appended".
     std::optional<Target> by = std::nullopt;  // The process that emits the event.
-    /// The partition, or another subject, that the event must concern.
+    /// If this is set, only events about this partition match. The name of any other subject of an
+    /// event (see sim::Subject) is also allowed.
     std::optional<std::string> partition = std::nullopt;
     /// An offset that must be within the event's range of offsets.
     std::optional<std::int64_t> offset = std::nullopt;
     /// Values that the event's fields must have, written as in the trace file.
     std::map<std::string, std::string> fields = {};
     std::uint64_t nth = 1;  // Selects the nth match, counted from 1.
-    // The next three fields match messages of the application, and hold names of Kafka APIs. If the
-    // fault has no delay, it starts before the matching message is forwarded.
+    // The next three fields hold names of Kafka APIs, and match requests and responses of the
+    // user's application. If the fault has no delay, it starts before the matching message is
+    // forwarded.
     std::string request = {};
     std::string response = {};
-    /// If this is set, a message matches only if its copy of the application has first sent a
-    /// request of this API. After each match, the copy must send such a request again.
+    /// If this is set, a message matches only if the same instance of the user's application has
+    /// first sent a request of this API. After each match, the instance must send such a request
+    /// again.
     std::string after = {};
 
     bool is_of_app() const { return event.empty(); }
@@ -285,14 +292,14 @@ struct FaultPlan {
 /// The order in which the simulation runs fibers that are ready at the same instant.
 struct SchedulePlan {
     sim::kernel::ReadyOrder order = sim::kernel::ReadyOrder::kFifo;
-    /// The steps at which a fiber is given the lowest priority, in ascending order. Only kPriority
-    /// uses this list. See sim::kernel::ReadyQueue::Options::changes.
+    /// Numbers of scheduler steps, in ascending order. At each of these steps, the fiber that would
+    /// run next gets the lowest priority. Only ReadyOrder::kPriority uses this list.
     std::vector<std::uint64_t> changes = {};
     bool operator==(const SchedulePlan&) const = default;
 };
 
-/// The nodes that are healed before the final check. These are either all nodes, or only a "core".
-/// A core has just enough nodes for the guarantees to hold.
+/// The nodes that run after the faults have ended. These are either all nodes, or only a "core". A
+/// core has just enough nodes for the guarantees to hold.
 struct HealingPlan {
     enum class What : std::uint8_t { kEverything, kCore };
     What what = What::kEverything;
@@ -309,8 +316,8 @@ struct PhasePlan {
 };
 
 /// Returns every topic that exists at any time during a run. The result includes the initial topics
-/// in `made`, and the topics that operator actions in `faults` create. Each topic is listed once,
-/// with its largest number of partitions.
+/// in `made`, and the topics that the actions in `faults` create. Each topic is listed once, with
+/// its largest number of partitions.
 std::vector<TopicPlan> topics_ever(const std::vector<TopicPlan>& made,
                                    const std::vector<FaultPlan>& faults);
 
@@ -346,7 +353,8 @@ struct Plan {
     PhasePlan phases = {};
     SchedulePlan schedule = {};
     std::map<std::string, checkers::Status> expect = {};  // The expected result for each guarantee.
-    /// Each of these caveats is expected to cause a violation.
+    /// The ids of caveats (known causes of violations, such as Kafka bugs). Each listed caveat is
+    /// expected to cause a violation in this run.
     std::vector<std::string> expected_caveats = {};
     std::vector<checkers::ServiceLimit> limits = {};  // Sorted in the order of checkers::Measure.
     SecurityPlan security = {};
@@ -360,16 +368,17 @@ struct Plan {
 /// Returns the names of a group's members in the order of the plan. Consumers come first, followed
 /// by the workers of pipelines.
 std::vector<std::string> names_of_members(const Plan& plan, std::string_view group);
-/// Returns true if the plan's simulated clients also run under `assize serve`.
+/// Returns true if `assize serve` runs the plan's simulated clients in addition to the real
+/// clients.
 inline bool has_traffic(const Plan& plan) {
     return plan.real_clients == RealClientsRole::kBeside || plan.app;
 }
-/// Returns true if the session ends once the application has caught up with its input.
+/// Returns true if `assize serve` stops once the user's application has caught up with its input.
 /// Requires: The plan has an application.
 inline bool ends_when_caught_up(const Plan& plan) {
     return !plan.producers.empty() && plan.app->until != AppUntil::kExit;
 }
-/// Returns true if any application writes in transactions.
+/// Returns true if any simulated producer or pipeline writes in transactions.
 bool has_transactions(const Plan& plan);
 
 /// Returns the topics that a consumer reads at any time during the run. For a group member, these

@@ -21,7 +21,8 @@ namespace assize::scenarios {
 
 /// The settings of a single node.
 struct NodeScenario {
-    std::optional<model::config::ProcessRoles> roles = std::nullopt;  // Only in plans.
+    /// The node's process.roles. Only a plan file can set this, not a scenario file.
+    std::optional<model::config::ProcessRoles> roles = std::nullopt;
     std::optional<std::string> rack = std::nullopt;
     model::config::Settings config = {};
     sim::ClockOptions clock = {};
@@ -44,7 +45,8 @@ struct ClusterScenario {
     std::string cluster_id = model::ClusterConfig{}.cluster_id;
     std::int32_t brokers = 3;
     std::int32_t first_broker_id = 1;  // 0 or 1.
-    /// The default is 3. In the combined layout, the default is the number of brokers.
+    /// The number of KRaft controllers. The default is 3. If the controllers run on the brokers
+    /// (Layout::kCombined), the default is the number of brokers.
     std::optional<std::int32_t> controllers = std::nullopt;
     Layout roles = Layout::kSeparate;
     std::int32_t zookeepers = 0;  // If this is not 0, `controllers` and `roles` have no effect.
@@ -65,9 +67,11 @@ struct ClusterScenario {
     /// the cluster-wide settings. A plan lists all brokers and controllers, and the ZooKeeper
     /// servers that differ.
     std::map<std::string, NodeScenario> nodes = {};
-    std::int16_t first_producer_epoch = 0;  // See model::ClusterConfig.
-    bool refuses_early_fetches = false;     // See model::ClusterConfig.
-    bool places_in_order = false;           // See model::ClusterConfig.
+    std::int16_t first_producer_epoch = 0;  // The first epoch of a new transactional id.
+    /// If true, a broker rejects a fetch that arrives while the broker is becoming the leader.
+    bool refuses_early_fetches = false;
+    /// If true, replicas are placed without shuffling the brokers (see model::ClusterConfig).
+    bool places_in_order = false;
 
     bool has_zookeeper() const { return zookeepers > 0; }
     bool operator==(const ClusterScenario&) const = default;
@@ -99,7 +103,8 @@ struct ProducerScenario {
     std::optional<sim::Chance> abort_ratio = std::nullopt;
     std::vector<RecordTimestamp> timestamps = {};
     std::vector<SendPlan> sends = {};
-    std::optional<SendRule> rule = std::nullopt;  // Only in plans.
+    /// An alternative to listing the `sends`. Only a plan file can set this, not a scenario file.
+    std::optional<SendRule> rule = std::nullopt;
     std::optional<ResendPlan> resend = std::nullopt;
     std::string user = {};
     /// RecordTemplate describes the next four fields.
@@ -151,14 +156,16 @@ struct RandomFaults {
     std::vector<Target> targets = {"random broker"};
     DurationRange lasts{sim::Duration::seconds(1), sim::Duration::seconds(4)};
     std::int32_t at_once = 1;  // The maximum number of simultaneous faults.
-    /// Names of protocol steps, from random_moment_names(). Each fault waits for one of these
-    /// steps, and starts shortly after it. If the list is empty, faults start at random times.
+    /// Names of protocol steps from random_moment_names(), such as "election". Each fault waits for
+    /// one of these steps, and starts shortly after it. If the list is empty, faults start at
+    /// random times.
     std::vector<std::string> moments = {};
 
     bool operator==(const RandomFaults&) const = default;
 };
 
-/// The nodes that are healed at the end of a run. With kRandomCore, the seed selects the nodes.
+/// The nodes that run after the faults have ended: all nodes, or only a subset (the "core"). With
+/// kRandomCore, the seed selects the subset.
 struct HealingScenario {
     enum class What : std::uint8_t { kEverything, kCore, kRandomCore };
     What what = What::kEverything;
@@ -200,7 +207,8 @@ struct Scenario {
     std::string name;
     std::string title = {};
     std::uint64_t seed = 1;  // The default seed, which the user can override.
-    std::optional<ReseedPlan> reseed = std::nullopt;  // Only in plans.
+    /// A switch to another seed during the run. Only a plan file can set this, not a scenario file.
+    std::optional<ReseedPlan> reseed = std::nullopt;
     /// The default planted bug, which the user can override.
     std::optional<model::PlantedBug> bug = std::nullopt;
     ClusterScenario cluster = {};

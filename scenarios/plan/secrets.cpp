@@ -8,8 +8,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The prefix ends before the dash, so that it also matches "[hidden]". Older plans use that
-/// stand-in, without a number.
+/// The start of a password's placeholder, such as "[hidden-3]". The prefix omits the dash, because
+/// older plans use the placeholder "[hidden]" without a number.
 constexpr std::string_view kStandInPrefix = "[hidden";
 
 /// Returns the stand-in at the start of `text`, or an empty string if there is no stand-in.

@@ -26,8 +26,8 @@ using model::security::Jaas;
 using model::security::ResourceType;
 
 constexpr std::string_view kTrustedIssuer = "CN=assize-ca";
-/// The number of the first stand-in for a generated password. Passwords from a file get lower
-/// numbers.
+/// In a plan, each password is replaced by a numbered placeholder such as "[hidden-3]". Generated
+/// passwords get the numbers from this one upwards. Passwords from a file get lower numbers.
 constexpr int kFirstMadeUp = 1000;
 
 // --- Listeners.
@@ -119,7 +119,8 @@ Jaas jaas_of(Mechanism mechanism, const UserPlan& user) {
             .options = {{"username", user.name}, {"password", *user.password}}};
 }
 
-/// Parses the JAAS line of a listener for one mechanism.
+/// Parses the sasl.jaas.config of a listener for one mechanism. If the setting is missing, parses
+/// the dummy line "none required;", which has no options.
 /// Fails: The listener has a JAAS line for the mechanism, and the line is invalid.
 auto jaas_in(const Settings& file, const std::string& listener, Mechanism mechanism) {
     return Jaas::parse(setting_or(model::security::listener_settings(file, listener, mechanism),
@@ -127,8 +128,9 @@ auto jaas_in(const Settings& file, const std::string& listener, Mechanism mechan
 }
 
 /// Returns the user that nodes use to log in at a listener. This is normally the user in the
-/// listener's JAAS line. kNodeUser is used instead in two cases: the line has no user name and
-/// password, or its user is one of all_users(). The scenario controls the passwords of those users.
+/// listener's JAAS line. If the line has no user name and password, kNodeUser is used instead.
+/// kNodeUser is also used if the line names one of all_users(), because the scenario controls the
+/// passwords of those users.
 UserPlan node_user(const SecurityPlan& security, const Settings& file, const std::string& listener,
                    Mechanism mechanism) {
     auto given = jaas_in(file, listener, mechanism);
@@ -172,8 +174,8 @@ void admit(const SecurityPlan& security, const std::string& listener, Admitted a
         Jaas jaas = jaas_of(mechanism, node);
         jaas.options.merge(given->options);
         // A JAAS line for PLAIN can give both the node's own login and a list of accepted users
-        // ("user_..."). In that case, do not add the node to the list. If the user has left the
-        // node out, its login must fail.
+        // ("user_..."). In that case, do not add the node to the list. If the given list omits the
+        // node, the node's login must fail.
         const bool is_decided = mechanism == Mechanism::kPlain && node.name != kNodeUser &&
                                 std::ranges::any_of(jaas.options, [](const auto& option) {
                                     return option.first.starts_with("user_");

@@ -20,7 +20,7 @@ SecurityPlan completed(SecurityPlan security, const model::ClusterConfig& cluste
 /// Returns true if any listener uses TLS or SASL.
 /// Requires: `security` is a result of completed().
 bool is_secure(const SecurityPlan& security);
-/// Returns false if all clients are User:ANONYMOUS.
+/// Returns true if brokers can tell the users apart, and false if every client is User:ANONYMOUS.
 /// Requires: `security` is a result of completed().
 bool identifies_users(const SecurityPlan& security);
 
@@ -30,7 +30,7 @@ model::ClusterConfig secured_cluster(const Plan& plan);
 /// Returns the name of the listener at which the users of a secure cluster can log in.
 std::string client_listener(const Plan& plan);
 
-/// Returns the operator, the default user and the users in [security], each with a password.
+/// Returns kOperatorUser, kDefaultUser and the users in [security], each with a password.
 std::vector<UserPlan> all_users(const SecurityPlan& security);
 /// Returns the Kafka settings that a client needs to log in as `user`.
 /// Requires: `security` is a result of completed(), and all_users() contains `user`.

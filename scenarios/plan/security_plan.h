@@ -16,8 +16,8 @@ namespace assize::scenarios {
 
 /// The user of every client that does not specify a user. It may read and write all topics.
 inline constexpr std::string_view kDefaultUser = "client";
-/// The super users. The operator and the consumers of the final read log in as kOperatorUser. The
-/// nodes log in as kNodeUser.
+/// The super users. The simulated administrator and the consumers that read all records at the end
+/// of a run log in as kOperatorUser. The nodes log in as kNodeUser.
 inline constexpr std::string_view kOperatorUser = "operator";
 inline constexpr std::string_view kNodeUser = "node";
 /// A special user name or client id that denotes a default quota. A default quota applies to
@@ -97,14 +97,15 @@ struct CertificatePlan {
 };
 
 /// The table [security]. It is a short form of Kafka's security settings. It also defines the
-/// users, ACLs and quotas that the operator creates before the clients start.
+/// users, ACLs and quotas that the simulated administrator creates before the clients start.
 struct SecurityPlan {
     SecurityProtocol protocol = SecurityProtocol::kPlaintext;  // The protocol that clients use.
     Mechanism mechanism = Mechanism::kPlain;
     /// If this is empty, brokers connect to each other with the same protocol as clients.
     std::optional<ListenerPlan> between_brokers = std::nullopt;
-    /// If this is empty, connections to controllers use the same protocol as connections between
-    /// brokers. However, they use PLAIN instead of SCRAM, because controllers do not support SCRAM.
+    /// If this is not set, connections to controllers use the same protocol as connections between
+    /// brokers. If the brokers use SCRAM, PLAIN is used instead, because controllers do not support
+    /// SCRAM.
     std::optional<ListenerPlan> to_controllers = std::nullopt;
     /// Whether ssl.client.auth=required is set. If this is empty, client certificates are required
     /// on the listeners that use TLS without SASL.

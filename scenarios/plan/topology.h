@@ -72,8 +72,8 @@ std::vector<std::string> names_of_racks(const Scenario& scenario);
 
 /// Returns the topics that exist at any time during the run. See topics_ever().
 std::vector<std::string> names_of_topics(const Scenario& scenario);
-/// These functions return __consumer_offsets and __transaction_state, as a broker would create
-/// them.
+/// These two functions return the topics __consumer_offsets and __transaction_state, with the
+/// settings that a broker with this configuration would give them.
 TopicPlan offsets_topic(const model::config::BrokerConfig& broker);
 TopicPlan transactions_topic(const model::config::BrokerConfig& broker);
 

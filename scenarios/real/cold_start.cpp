@@ -33,8 +33,8 @@ void create_internal_topics(sim::Fiber& fiber, const Plan& plan, model::client::
             has_group = has_transaction = true;
         }
     }
-    // The first request for a coordinator creates the coordinator's internal topic. Neither of
-    // these requests writes a record.
+    // Kafka creates an internal topic when a client first looks for a coordinator. Trigger this by
+    // describing a group and a transaction, because these two requests write no record.
     const model::config::BrokerConfig config = *model::config_of(plan.cluster, broker);
     if (has_group && config.offsets_topic_replication_factor <= brokers) {
         static_cast<void>(admin.describe_group(fiber, kFirstTopic));

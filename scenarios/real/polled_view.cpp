@@ -241,7 +241,8 @@ model::metadata::MetadataImage PolledView::image_of(const BrokerAnswer& answer) 
             state.leader_epoch = model::LeaderEpoch(each.leader_epoch);
             const model::TopicPartition partition{*topic.name, each.partition_index};
             if (answer.elr.contains(partition)) {
-                // The ELR was requested slightly later than the ISR, so the two lists may overlap.
+                // The ELR was requested slightly later than the ISR, so a broker may appear in both
+                // lists. Remove such a broker from the ELR.
                 state.elr = model::metadata::without(answer.elr.at(partition), state.isr);
             }
             if (!moves_.contains(partition)) continue;

@@ -100,10 +100,10 @@ private:
     ByNode<LeaderAnswer> quorum_leaders_;  // The controllers that claim to be the leader.
     /// The ZooKeeper servers that claim to be the leader, with their last zxid.
     ByNode<std::int64_t> zookeeper_leaders_;
-    /// Used only with ZooKeeper. When a broker's Metadata response changes, this member stores the
-    /// controller that the response names. Only a controller can cause such a change, so this
-    /// information is recent. An unchanged response is less reliable, because a disconnected former
-    /// controller keeps naming itself.
+    /// The controller named in the most recent Metadata response that differed from the same
+    /// broker's previous response. Used only with ZooKeeper. Only a controller can cause such a
+    /// change, so this information is recent. An unchanged response is less reliable, because a
+    /// disconnected former controller keeps naming itself.
     std::optional<model::BrokerId> named_last_;
     ByPartition<Move> moves_;
     bool has_news_ = false;  // True if there is new information since the last update().

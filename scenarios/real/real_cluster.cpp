@@ -192,7 +192,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         jvm.kill();
         shutting_down_.erase(node.name);
     });
-    // A broker waits here for ZooKeeper. Otherwise it would give up after
+    // Start a broker's JVM only after ZooKeeper has come up. A broker gives up after
     // zookeeper.connection.timeout.ms, and the ensemble may need longer than that to start.
     const bool needs_zookeeper = config_.zookeepers > 0 && node.services[0] == Service::kBroker;
     while (jvm.is_running() || (needs_zookeeper && !has_had_zookeeper_))

@@ -79,7 +79,7 @@ std::string_view refusal_of_action(FaultAction action) {
     return row.refusal;
 }
 
-/// Returns true if the configuration of any host of the cluster has the property.
+/// Returns true if the predicate `property` holds for any Kafka node or ZooKeeper server.
 bool any_node_has(const Plan& plan, auto property) {
     return std::ranges::any_of(plan.cluster.nodes, property) ||
            (plan.cluster.zookeepers > 0 &&

@@ -24,8 +24,8 @@ std::vector<std::string> notes_on_ignored_settings(const Plan& plan);
 /// are real.
 bool selects_only_clients(const Target& target);
 
-/// Returns true if the pattern also works with real nodes. A run on real nodes emits fewer kinds of
-/// events than the model, and the pattern must match only those kinds.
+/// Returns true if a run on real nodes can emit the events that the pattern waits for. Such a run
+/// emits fewer kinds of events than the model.
 bool is_visible(const EventPattern& pattern);
 
 }  // namespace assize::scenarios::real

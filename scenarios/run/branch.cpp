@@ -14,7 +14,8 @@ bool changes_topics(const FaultPlan& plan) {
     return topic_changed_by(plan.action).has_value();
 }
 
-/// Returns the plan without the parts that only matter after its branch point.
+/// Returns the plan without the parts that matter only after the branch point, which is the time at
+/// which a run can switch to another plan (see can_branch()).
 Plan before_branch_point(Plan plan) {
     if (plan.reseed) {
         plan.reseed->seed = 0;

@@ -62,7 +62,8 @@ SettingsByScope settings_in(const Plan& plan) {
     return settings;
 }
 
-// Kafka silently uses the number of replicas if min.insync.replicas is higher.
+// Returns a note for each topic whose min.insync.replicas exceeds its number of replicas. Kafka
+// then silently uses the number of replicas as the minimum.
 std::vector<std::string> notes_on_replicas(const checkers::RunConfig& setup) {
     std::vector<std::string> notes;
     for (const checkers::TopicSetup& topic : setup.topics) {
@@ -79,6 +80,7 @@ std::vector<std::string> notes_on_replicas(const checkers::RunConfig& setup) {
     return notes;
 }
 
+// Returns a note if the heartbeat interval of brokers is more than half of their session timeout.
 // Source: Kafka, KafkaConfig.validateValues, which logs an error.
 std::vector<std::string> notes_on_heartbeats(const checkers::ClusterSetup& cluster) {
     if (cluster.heartbeat_interval * 2 <= cluster.session_timeout) return {};
@@ -131,7 +133,8 @@ std::vector<std::string> notes_on_added_users(const Plan& plan) {
     return notes;
 }
 
-/// The reasons why a key has no effect, ordered by how much they can change the result of a run.
+/// The reasons why a setting has no effect in the model. The reasons that can change the result of
+/// a run the most come first.
 enum class NoteWeight : std::uint8_t { kOtherMode, kMisspelt, kChangesRecords, kSmall };
 
 NoteWeight weight_of_key(Scope scope, const Settings::value_type& setting, const Plan& plan) {

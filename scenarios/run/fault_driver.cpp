@@ -18,7 +18,7 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kRetry = 10_ms;
-/// Pause after which an operator repeats a failed request.
+/// The pause after which the simulated administrator repeats a failed request.
 constexpr sim::Duration kAskAgainAfter = 500_ms;
 
 bool may_be_idle(const FaultPlan& plan) {
@@ -132,7 +132,8 @@ void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
         course.action =
             aimed_at_copy(course.plan->action, simulation.trace().name(event.emitter->process));
     }
-    // The current event is still being handled, so the fault begins right after it.
+    // Schedule the start even if the delay is zero, because the triggering event is still being
+    // handled.
     simulation.at(simulation.now() + std::get<AtEvent>(course.plan->begins).then,
                   [this, &course, id = event.id] { try_to_begin(course, id); });
 }
@@ -224,8 +225,8 @@ void FaultDriver::end(FaultProgress& course) {
     if (course.effect->revert) course.effect->revert();
 }
 
-/// Retries the operator's request that ends the fault until the request succeeds. Once healing has
-/// started, a failed request is not retried.
+/// Sends the admin request that undoes the fault, and retries until the request succeeds. Once
+/// healing has started, a failed request is not retried.
 void FaultDriver::ask_back(FaultProgress& course) {
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
         Effect::Answer answer;
@@ -250,7 +251,7 @@ void FaultDriver::state_end(FaultProgress& course) {
                              {.changed = sim::Changed::kYes});
 }
 
-// --- Sessions.
+// --- Sessions with real clients (`assize serve`).
 
 void FaultDriver::add(FaultPlan fault) {
     const FaultPlan& plan = added_.emplace_back(std::move(fault));
@@ -319,7 +320,8 @@ bool FaultDriver::has_timed_step() const {
         using enum FaultProgress::State;
         if (began(each)) return !each.ended_at && (each.state != kBegun || each.plan->lasts);
         if (each.withdrawn_at || each.state == kForbidden) return false;
-        // A fault without a target, or one that waits for an event, may never begin.
+        // Do not count a fault that lacks a target or is already waiting for its event, because
+        // such a fault may never begin.
         return each.awaits_event() ? now < each.since : each.why_not.empty();
     });
 }
@@ -404,9 +406,8 @@ bool FaultDriver::began(const FaultProgress& course) {
     return course.state == kAsked || course.state == kBegun || course.state == kOver;
 }
 
-/// A fault can name real clients by their client ids. If no client has used any of the ids on one
-/// side of the fault, returns an explanation. Otherwise returns an empty string. The fault must
-/// have started.
+/// Returns an explanation if one side of a network fault names only real clients (by client.id)
+/// that have sent no request. Otherwise returns an empty string. The fault must have started.
 std::string FaultDriver::absent_client(const FaultProgress& course) const {
     const auto is_absent = [&](const std::string& name) {
         return world_.is_absent_client(name, course.ended_at.value_or(world_.simulation().now()));

@@ -28,18 +28,19 @@ struct FaultStatus {
     bool is_added;  // True if the fault was added during a session with real clients.
     State state;
     std::string reason;  // Why the fault has not started, or why it affects no client.
-    std::string error;   // The error that the operator's request returned.
+    std::string error;   // The error that the fault's admin request returned, if any.
     /// How often the fault had an effect. A fault that always has an effect, such as a crash,
     /// counts once when it starts.
     std::uint64_t hits;
-    bool awaits_answer = false;  // True while the operator's first request awaits its response.
+    bool awaits_answer = false;  // True while the fault's first admin request awaits its response.
     std::string what = {};       // `what`, `targets` and `sides` are empty until the fault starts.
     Names targets = {};
     std::vector<Names> sides = {};
     std::optional<sim::Instant> armed_at;  // The instant from which the fault's times are measured.
     std::optional<sim::Instant> began_at = std::nullopt;
     std::optional<sim::Instant> ended_at;
-    std::optional<sim::Instant> withdrawn_at;  // When a session ended the fault early.
+    /// The time at which the fault was ended early during `assize serve`.
+    std::optional<sim::Instant> withdrawn_at;
 };
 
 constexpr std::string_view to_string(FaultStatus::State state) {
@@ -62,12 +63,13 @@ public:
     FaultDriver(const FaultDriver&) = delete;
     FaultDriver& operator=(const FaultDriver&) = delete;
 
-    /// Returns true if the plan requires the driver to watch all requests, starting with the
-    /// warm-up.
+    /// Returns true if a fault of the plan selects responses by their API. The driver must then
+    /// watch all requests from the start of the warm-up, because only the request shows a
+    /// response's API.
     static bool watches_answers(const Plan& plan);
 
-    /// Sets the faults. A fault that waits for a message from the application starts waiting now,
-    /// unless the fault has a `since`.
+    /// Sets the faults. A fault that is triggered by a message of the user's application starts
+    /// waiting for that message now, unless AtEvent::since gives a later time.
     /// Requires: This function is called once, before begin(). `faults` must outlive this object.
     void load(const std::vector<FaultPlan>& faults);
     /// Called at the start of the faults phase.
@@ -75,7 +77,7 @@ public:
     /// Called at the end of the faults phase. Ends all faults, starts the nodes in `living`, and
     /// crashes all other nodes.
     void heal(const std::set<std::string>& living);
-    /// Restarts nodes in `living` that ended by themselves. Called repeatedly after heal().
+    /// Restarts the nodes in `living` that exited on their own. Called repeatedly after heal().
     void tend(const std::set<std::string>& living);
 
     // --- Sessions with real clients. Call these between load() and heal(), outside of all fibers.
@@ -86,18 +88,20 @@ public:
     /// Ends a fault, or prevents it from starting.
     /// Requires: `number` is less than size().
     void withdraw(std::size_t number);
-    /// end_all() withdraws all faults, and end_planned() withdraws only the faults of the plan.
-    /// Both also restore certificates and passwords.
+    /// end_all() calls off all faults as withdraw() does, and end_planned() only the faults of the
+    /// plan. Both also make all certificates valid again, and give all clients their current
+    /// passwords.
     void end_all();
     void end_planned();
-    /// Called repeatedly during a session. It removes the ResponseWatch once no fault needs it. It
-    /// can also restart nodes that have exited by themselves. A call of withdraw(), end_all() or
-    /// end_planned() turns these restarts on, and the next disk fault turns them off.
+    /// Does periodic cleanup during `assize serve`. It stops matching responses to requests (see
+    /// ResponseWatch) once no fault needs this. It can also restart nodes that have exited on their
+    /// own. A call of withdraw(), end_all() or end_planned() turns these restarts on, and the next
+    /// disk fault turns them off.
     void tend_session();
     /// Restarts a client that is down, unless an active fault keeps the client down.
     void revive(const std::string& client) { down_counts_.revive_if_dead(client); }
     /// Returns true if something will still happen without an outside trigger. That is the case if
-    /// a fault will start or end at a fixed time, or if an operator's job is running.
+    /// a fault will start or end at a fixed time, or if a fault's admin request is in progress.
     bool has_timed_step() const;
     bool has_active_fault() const;
     std::size_t size() const { return courses_.size(); }
@@ -112,13 +116,13 @@ public:
     /// contains only two kinds of faults. These are faults that are due but have no target, and
     /// faults that can no longer have an effect.
     std::vector<RunError> errors() const;
-    /// Like errors(), but for random faults. A random fault without effect gets a note, not an
-    /// error.
+    /// Returns a note for each random fault that had no effect. Unlike the faults in errors(), such
+    /// a fault does not count as an error.
     std::vector<std::string> idle() const;
     /// Returns the number of random faults that started but had no effect.
     std::int64_t begun_idle() const;
-    /// Returns a note for each failed request of the operator, and for each fault that heal() ended
-    /// before its time.
+    /// Returns a note for each failed admin request, and for each fault that heal() ended before
+    /// its planned end.
     const std::vector<std::string>& notes() const { return notes_; }
 
 private:
@@ -128,7 +132,7 @@ private:
             kToCome,
             kForbidden,  // The event in `before` happened first, so the fault will not start.
             kTrying,     // The fault is due, but has no target.
-            kAsked,      // An operator has sent a request.
+            kAsked,      // The fault's admin request has been sent.
             kBegun,
             kOver,
         };
@@ -137,14 +141,16 @@ private:
         State state = State::kToCome;
         std::optional<PatternWatch> when = std::nullopt;
         std::optional<PatternWatch> before = std::nullopt;
-        sim::Instant since = sim::Instant::origin();  // Events before this time are ignored.
-        /// Set if the plan's action targets "app". This is the same action, but it targets only one
-        /// copy of the application: the copy whose message triggered the fault.
+        /// Events before this time cannot trigger the fault.
+        sim::Instant since = sim::Instant::origin();
+        /// Set if the fault's action targets "app", which means all instances of the user's
+        /// application. This field holds the same action, but aimed only at the instance whose
+        /// message triggered the fault.
         std::optional<FaultAction> action = std::nullopt;
         std::optional<Effect> effect = std::nullopt;
         sim::Instant began_at = sim::Instant::origin();
         std::string why_not = {};  // Why the last attempt to start the fault failed.
-        std::string error = {};    // The error of the operator's last request.
+        std::string error = {};    // The error of the fault's last admin request.
         std::optional<sim::Instant> armed_at = std::nullopt;
         std::optional<sim::Instant> ended_at = std::nullopt;
         std::optional<sim::Instant> withdrawn_at = std::nullopt;

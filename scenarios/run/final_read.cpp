@@ -154,7 +154,8 @@ Drain::Drain(World& world, Operator& by, const Workloads& workload)
     });
 }
 
-/// Returns std::nullopt if a leader does not respond. Omits partitions without a leader.
+/// Asks the leaders for the end offsets of all partitions. Omits partitions without a leader.
+/// Returns std::nullopt if a leader does not respond.
 std::optional<Workloads::Ends> Drain::ask_for_ends(sim::Fiber& fiber, model::client::Admin& admin) {
     Workloads::Ends ends;
     for (const model::TopicPartition& partition : world_.partitions()) {

@@ -45,9 +45,9 @@ void HistoryRecorder::on_event(const sim::Event& event) {
     }
 }
 
-/// Returns true if the recorder can handle this series of events as one unit. It can do so for a
-/// series that starts new sends with a known partition. It can also do so for a series that ends
-/// all sends of one such unit.
+/// The trace can deliver a series of similar events (a "run") in one call. Returns true if the
+/// recorder accepts this series in that form. It accepts a series that starts new sends with a
+/// known partition. It also accepts a series that ends all sends of such an earlier series.
 bool HistoryRecorder::takes_run(const sim::Event& run) {
     if (!is_whole()) return true;
     const auto& open = client_of(run).sends;
@@ -104,8 +104,8 @@ void HistoryRecorder::on(const sim::Event& event, const model::SendEnded& fact) 
     end_send(event, client, send, type);
 }
 
-/// A new producer in the same process numbers its transactions from 1 again. The outcome of an
-/// earlier transaction with the same number remains unknown.
+/// Forgets the sends of an earlier transaction with the same number, so their outcome remains
+/// unknown. Numbers can repeat, because a new producer in the same process starts from 1 again.
 void HistoryRecorder::on(const sim::Event& event, const model::TransactionBegan& fact) {
     client_of(event).undecided.erase(fact.transaction);
 }

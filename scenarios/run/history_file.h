@@ -44,8 +44,8 @@ public:
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override;
 
-    /// Returns false if the recorder has given up. An incomplete history would show false
-    /// anomalies.
+    /// Returns false if the recorder has stopped recording because there were too many sends. The
+    /// history must not be used then, because an incomplete history would show false anomalies.
     bool is_whole() const { return keys_of_sends_.size() <= sends_max_; }
     /// Passes each op map to `write` as a line. Omits polls that returned no records.
     /// Requires: is_whole() is true, and no more events will arrive.
@@ -91,11 +91,13 @@ private:
     };
     /// The open operations of a client, including operations from before a restart.
     struct Client {
-        /// The key is the number of the first send in the series.
+        /// The sends that have no outcome yet. An entry can hold several consecutive sends, and its
+        /// key is the number of its first send.
         std::map<std::int64_t, Send> sends;
         /// Acknowledged sends of transactions that have not ended, by transaction.
         std::map<std::int64_t, std::vector<Send>> undecided;
-        /// The key is the number of the commit and the partition.
+        /// The offset commits that have no outcome yet. The key is the pair (commit number,
+        /// partition).
         std::map<std::pair<std::int64_t, std::string>, Commit> commits;
         std::vector<std::int64_t> free_processes;
     };
@@ -106,11 +108,11 @@ private:
     /// The state of a consumer between two restarts of its process.
     struct Reader {
         std::int64_t process;
-        /// The poll that is in progress or has just ended.
+        /// The index in polls_ended_ of the poll that is in progress or has just ended.
         std::optional<std::size_t> poll = std::nullopt;
-        /// The assignment that has just completed.
+        /// The index in assigns_ of the assignment that has just completed.
         std::optional<std::size_t> assign = std::nullopt;
-        sim::Instant at = sim::Instant::origin();  // The time of that poll or assignment.
+        sim::Instant at = sim::Instant::origin();  // The time of `poll` or `assign`.
         std::set<std::string> owned = {};          // The partitions that the group has assigned.
     };
     using Incarnation = std::pair<std::string, std::uint32_t>;
@@ -150,7 +152,8 @@ private:
     sim::Trace& trace_;
     const std::size_t sends_max_;
     ScratchFile spool_;
-    /// The operations at the latest instant. Records can still be added to these polls.
+    /// The operations at the latest instant. They are not yet in spool_, because a poll among them
+    /// can still receive more records.
     std::vector<std::pair<Operation, std::string>> recent_;
     /// The records of each poll as JSON, by partition.
     std::map<std::size_t, std::map<std::string, std::string>> records_of_polls_;

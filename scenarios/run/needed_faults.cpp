@@ -10,7 +10,7 @@ namespace assize::scenarios {
 Plan without_fault(const Plan& plan, std::size_t fault) {
     Plan without = plan;
     FaultPlan& left_out = without.faults[fault];
-    // Faults that are due after the faults phase never begin.
+    // Disable the fault by moving its start past the end of the faults phase.
     left_out.begins = AtTime{plan.phases.faults + sim::Duration::seconds(1)};
     left_out.optional = true;
     return without;
@@ -22,14 +22,15 @@ std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan,
                                                            std::int64_t events_most,
                                                            RunOptions options) {
     if (plan.faults.empty() || events * std::ssize(plan.faults) > events_most) return std::nullopt;
-    // Allow extra events, because each fault may need a second rerun, and a run may be longer
-    // without a fault.
+    // Allow three times the estimated limit. The plan may be rerun twice for each fault, and
+    // removing a fault may make a run longer.
     std::int64_t events_left = 3 * events_most;
     options.over_limit = [&](std::uint64_t so_far) {
         return static_cast<std::int64_t>(so_far) > events_left;
     };
     const auto happens_in = [&](Plan variation) -> std::optional<bool> {
-        // A fault may never start if it waits for an effect of the removed fault.
+        // Mark all faults as optional, because a fault that waits for an effect of the removed
+        // fault may never start.
         for (FaultPlan& each : variation.faults) each.optional = true;
         const RunResult result = run(variation, options);
         events_left -= static_cast<std::int64_t>(result.stats.events);

@@ -18,7 +18,7 @@ inline constexpr std::int64_t kEventsOfReruns = 1'500'000;
 /// so all events before the disabled fault stay the same.
 Plan without_fault(const Plan& plan, std::size_t fault);
 
-/// Finds the faults that cause the headline (the main effect) of a run. It reruns the plan without
+/// Finds the faults that cause the main effect that a run reports. It reruns the plan without
 /// each fault in turn. If several faults can each cause the effect, the earliest of them counts as
 /// needed. The returned faults together are therefore enough to cause the effect. Returns the
 /// indexes of the faults in the plan, in ascending order. The list is empty if the effect occurs

@@ -35,10 +35,10 @@ namespace {
 /// The time limit for starting the cluster, and also for creating the topics. It does not include
 /// the startup time of the processes.
 constexpr sim::Duration kBootLimit = 60_s;
-/// The time limit for the operator's jobs to finish after healing (see Operator).
+/// The time limit for the requests of the simulated administrator to finish after healing.
 constexpr sim::Duration kOperatorLimit = 40_s;
-/// The time between the recovery of the cluster and the final check. It lets followers and
-/// consumers fetch the latest high watermarks.
+/// The time between the recovery of the cluster and the final read of all records. It lets
+/// followers and consumers fetch the latest high watermarks.
 constexpr sim::Duration kSettling = 1_s;
 /// The time limit for a transaction to be aborted after its timeout. If the events of the nodes are
 /// not visible, a hanging transaction looks like any open transaction. The run can only wait this
@@ -56,8 +56,8 @@ std::vector<checkers::Expectation> expectations(const Plan& plan) {
     return expectations;
 }
 
-/// Returns how long a member may wait for a JoinGroup response. The response never arrives if the
-/// coordinator has lost power.
+/// Returns the longest time that a group member may wait for a JoinGroup response. A member waits
+/// this long if its coordinator has lost power, because the response then never arrives.
 sim::Duration longest_join(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ConsumerSetup& each : setup.consumers) {
@@ -66,10 +66,10 @@ sim::Duration longest_join(const checkers::RunConfig& setup) {
     return longest;
 }
 
-/// Returns how long a transaction coordinator may wait for a write. The wait can be long in the
-/// following case. The leader holds back its high watermark for a replica outside the ISR. When
-/// that replica no longer counts, the leader does not advance the high watermark until the next
-/// append or ISR change.
+/// Returns the longest transaction timeout of any producer. This is how long a transaction
+/// coordinator may wait for a write, for example in the following case. A leader holds back its
+/// high watermark for a replica that is outside the ISR. When the leader stops waiting for that
+/// replica, the high watermark does not advance until the next append or ISR change.
 sim::Duration longest_transaction(const checkers::RunConfig& setup) {
     sim::Duration longest = sim::Duration::zero();
     for (const checkers::ProducerSetup& each : setup.producers) {
@@ -96,7 +96,8 @@ std::optional<std::string> note_on_short_healing(const Plan& plan,
 }
 
 bool is_empty_run(const Plan& plan, const RunResult& result) {
-    // A plan that was shrunk may violate a guarantee without any record.
+    // A run with a violation is not empty. After `assize shrink`, a plan may violate a guarantee
+    // without sending any record.
     const auto is_violated = [](const checkers::PropertyVerdict& each) {
         return each.caveat || (each.status == checkers::Status::kViolated &&
                                each.promise == checkers::Promise::kPromised);
@@ -127,7 +128,8 @@ public:
           checkers_(options.sees_nodes ? run_config(plan) : run_config_without_nodes(plan),
                     simulation_.trace(),
                     {.on_violation = [this](checkers::Property) { violated_ = true; }}) {}
-    /// Ends the fibers first. If the run was stopped early, the fibers still use the members below.
+    /// Ends the fibers before the members are destroyed. If the run was stopped early, some fibers
+    /// still use the members.
     ~Run() { simulation_.end(); }
     Run(const Run&) = delete;
     Run& operator=(const Run&) = delete;
@@ -181,7 +183,7 @@ private:
     const RunOptions& options_;
     RunResult result_;
     bool violated_ = false;
-    bool serves_after_plan_ = false;  // True if a session continues after the faults phase.
+    bool serves_after_plan_ = false;  // True if `assize serve` continues after the faults phase.
     std::set<std::string> living_;    // The nodes that run after healing.
     std::optional<sim::Reseeding> reseeding_;
     sim::Simulation simulation_;  // Must outlive all members that use it.
@@ -224,8 +226,8 @@ RunResult Run::go() {
 }
 
 /// Computes the verdict so far. Until the faults phase has ended, an expected violation may still
-/// occur, so its absence is not a failure. During that time, the verdict also omits limits that
-/// have not measured anything yet.
+/// occur, so its absence is not a failure. During that time, the verdict also omits the scenario's
+/// limits (such as the longest outage) for which nothing has been measured yet.
 checkers::VerdictSoFar Run::decide(const checkers::Verdict* earlier) {
     auto so_far = checkers_.so_far(expectations(plan_), options_.caveats, earlier);
     checkers::Verdict& verdict = so_far.verdict;
@@ -248,7 +250,8 @@ void Run::reseed_in_time() {
                    [this] { reseeding_.emplace(branch().reseed->seed); });
 }
 
-/// If the trace file cannot be created, the run continues, because the verdict does not need it.
+/// Creates the trace file. If that fails, the run continues, because the verdict does not need the
+/// file.
 void Run::open_files() {
     if (options_.trace_file.empty()) return;
     auto file = sim::TraceFile::create(options_.trace_file, simulation_.trace());
@@ -323,7 +326,8 @@ bool Run::do_faults() {
     faults_->begin();
     if (!spend_phase(plan_.phases.faults)) return false;
     if (!is_serving()) return true;
-    // A session can add faults at any time, so healing must wait until the session has ended.
+    // The user of `assize serve` can add faults at any time. So end only the plan's faults now, and
+    // delay healing until the real clients have finished.
     faults_->end_planned();
     serves_after_plan_ = true;
     while (is_serving() && go_on(kStep)) continue;

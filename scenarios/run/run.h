@@ -34,7 +34,8 @@ class RunSoFar {
 public:
     /// Returns the result so far, without a verdict.
     virtual RunResult figures() = 0;
-    /// See CheckerSet::so_far().
+    /// Returns the verdict for the events so far. If `earlier` is not null, results that are
+    /// expensive to compute are copied from it (see CheckerSet::so_far()).
     virtual checkers::VerdictSoFar decide(const checkers::Verdict* earlier) = 0;
     /// Calls read(path) with a trace file that contains all events so far. Does nothing if the run
     /// writes no trace file.
@@ -63,8 +64,8 @@ struct RunOptions {
     std::vector<std::function<std::unique_ptr<sim::TraceSubscriber>(sim::Trace&)>> observers = {};
     /// Called at the end with the verdict, while the observers still exist.
     std::function<void(const checkers::Verdict&)> on_verdict = {};
-    /// Called at the branch point, where the caller can fork the process. Returns the plan with
-    /// which the run continues.
+    /// Called once, at the time when the run can switch to another plan (the "branch point"). The
+    /// caller can fork the process in this call. Returns the plan with which the run continues.
     /// Requires: The returned plan outlives the run and satisfies can_branch() in branch.h.
     std::function<const Plan&()> branch = {};
     /// Called periodically. Returns true if the user wants to stop the run.
@@ -126,17 +127,17 @@ struct RunResult {
     /// that had no effect.
     std::vector<RunError> errors = {};
     std::vector<std::string> file_errors = {};  // Files that could not be written.
-    /// Notes for the user, for example about failed operator requests or random faults without
-    /// effect.
+    /// Notes for the user, for example about failed admin requests or random faults without effect.
     std::vector<std::string> notes = {};
     /// The exception that stopped the code under test, if any.
     std::optional<std::string> crash = std::nullopt;
     bool interrupted = false;
-    bool stopped_early = false;  // True if the run stopped at a violation or at a limit.
-    bool served = false;         // True if real clients replaced the clients of the plan.
+    /// True if the run was stopped by a livelock, `stop_at_violation`, `max_time` or `over_limit`.
+    bool stopped_early = false;
+    bool served = false;  // True if the run served real clients (`assize serve`).
     /// Describes the livelock that stopped the run, if any.
     std::optional<std::string> livelock = std::nullopt;
-    /// The actions of the faults that were added during a session.
+    /// The kinds of the faults that were added while `assize serve` was running, such as "crash".
     std::vector<std::string_view> steered = {};
     bool is_empty = false;  // True if no client had a record to send and no guarantee was violated.
 

@@ -159,7 +159,7 @@ checkers::ConsumerSetup consumer_setup(const std::string& name, std::vector<std:
     return {
         .name = name,
         .topics = std::move(topics),
-        // A consumer with auto.offset.reset=none does not skip any records either.
+        // auto.offset.reset=none counts as "earliest" here, because it also never skips records.
         .from_earliest = config.auto_offset_reset == model::config::AutoOffsetReset::kEarliest ||
                          config.auto_offset_reset == model::config::AutoOffsetReset::kNone,
         .reads_committed = config.isolation_level == model::config::IsolationLevel::kReadCommitted,
@@ -322,7 +322,8 @@ public:
         }
         if (const auto set = own->second.find(std::string(key)); set != own->second.end())
             return set->second;
-        if (owner == kBrokers) return "";  // For one node, only its own settings are returned.
+        // A key that is not set on the node itself has no value here, even if the cluster sets it.
+        if (owner == kBrokers) return "";
         const config::KeyFacts* facts = config::find_key(
             owner == kProducer ? config::Scope::kProducer : config::Scope::kConsumer, key);
         return std::string(facts ? facts->default_text.value_or("") : "");
@@ -344,7 +345,7 @@ void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& 
         if (key.ends_with("cleanup.policy") && value.find("compact") != std::string::npos)
             topic.compacts = true;
         if (key.ends_with("delete.retention.ms")) {
-            // The upper limit prevents an overflow.
+            // Cap the value at one day, so that the conversion to a Duration cannot overflow.
             const auto ms = std::min(std::atoll(value.c_str()), 86'400'000LL);
             topic.delete_retention =
                 std::min(topic.delete_retention, sim::Duration::milliseconds(ms));

@@ -24,8 +24,8 @@ class Workloads;
 class World;
 struct RunResult;
 
-/// The name of the host on which all real clients appear. The process that holds their connections
-/// has the same name.
+/// The name of the simulated host from which all real clients connect to the cluster. The simulated
+/// process that holds their connections has the same name.
 inline constexpr std::string_view kExternalClients = "outside";
 
 /// Returns true for kExternalClients and for names of the form "client(ID)". Such a name selects
@@ -48,8 +48,8 @@ public:
     virtual sim::Duration date_shift() const = 0;
     /// Called when the cluster is ready. Clients and topics are added to `setup` as they appear.
     virtual void open(World& world, checkers::RunConfig& setup) = 0;
-    /// Called after open(). The session with the real clients may add and end faults while it is
-    /// open.
+    /// Called after open(). While is_open() is true, this object may add and end faults through
+    /// `faults`.
     virtual void begin(FaultDriver& faults) = 0;
     /// Called when the simulated clients of the plan have started.
     virtual void run_beside(const Workloads& workloads) = 0;
@@ -66,7 +66,8 @@ public:
     /// the name of the send that produced the record.
     virtual model::wire::Record labelled(const model::TopicPartition& partition,
                                          const model::wire::Record& record) const = 0;
-    /// Called for each record of the final read. `send` is the name that events use for the record.
+    /// Called for each record that is read back at the end of the run. `send` identifies the send
+    /// that wrote the record, by the same name as in the trace.
     virtual void on_final_read(const std::string& topic, std::string_view send,
                                const model::wire::Record& record) const = 0;
     /// Returns the "host:port" at which real clients reach a node, or std::nullopt if they cannot.

@@ -59,13 +59,14 @@ public:
 
     /// Makes all certificates valid, and gives all clients their current passwords.
     void restore();
-    /// Like restore(). In addition, clients receive any later password immediately.
+    /// Like restore(). In addition, if a password changes later, its clients learn it immediately.
     void heal();
 
 private:
     struct User {
         std::shared_ptr<model::security::Credentials> held;
-        std::optional<std::string> password = std::nullopt;  // Empty for the initial password.
+        /// The user's changed password, or std::nullopt if the initial password still applies.
+        std::optional<std::string> password = std::nullopt;
     };
 
     const SecurityPlan security_;

@@ -28,7 +28,8 @@ struct Features {
     /// unclean elections.
     bool unsafe_cluster = false;
     bool old_protocols = false;  // The cluster uses the defaults and features of older releases.
-    bool bad_disks = false;      // Disks may fail, report false syncs or corrupt stored data.
+    /// Disks may fail, claim to have synced data that is not durable, or corrupt stored data.
+    bool bad_disks = false;
     bool bad_clocks = false;
     bool security = false;
     bool delays = false;  // Work inside nodes is delayed.
@@ -61,15 +62,18 @@ std::string to_words(const Features& features);
 void draw_cluster(const Features& features, Draws draws, ClusterScenario& cluster);
 /// Draws topics, producers, consumers and pipelines.
 void draw_workload(const Features& features, const Draws& source, Scenario& scenario);
-/// Draws the phases, and an episode or random faults. Also draws when group members are slow.
+/// Draws the lengths of the phases, and either an Episode (a sequence of related faults) or
+/// independent random faults. Also draws the times at which group members are slow.
 void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario);
 /// Adds delays inside nodes. Most delays start close to an existing fault of the scenario.
 void draw_delays(const Features& features, Draws draws, Scenario& scenario);
-/// Draws values for settings that the other functions do not set. It may also add a second topic
-/// for the group, and a member that uses the other group protocol.
+/// Draws values for settings that the other draw_ functions do not set. May also add a second topic
+/// for the consumer group, and a member whose group.protocol differs from that of the other
+/// members.
 void draw_rare_settings(const Features& features, const Draws& source, Scenario& scenario);
-/// Draws up to four faults of kinds that the random fault streams and the episodes do not include.
+/// Draws up to four faults of rare kinds, such as configuration changes or corrupted frames. The
+/// random fault streams and the episodes (see Episode) do not include these kinds.
 void draw_rare_faults(const Features& features, Draws draws, Scenario& scenario);
 /// Draws mild faults that last until healing: lost messages, slow fetches or syncs, and restarts of
 /// clients.
@@ -88,7 +92,7 @@ void use_default_timeouts(Scenario& scenario);
 void draw_security(const Features& features, const Draws& source, Scenario& scenario);
 /// Lowers the limits of nodes and clients so that the run reaches them.
 void draw_limits(const Features& features, const Draws& source, Scenario& scenario);
-/// Makes the operator delete and recreate the first topic, once or twice.
+/// Makes the simulated administrator delete and recreate the first topic, once or twice.
 /// Requires: The topic's settings will not change any more.
 void draw_recreation(Draws draws, Scenario& scenario);
 

@@ -11,13 +11,13 @@
 
 namespace assize::scenarios {
 
-/// The shortest faults phase that the swarm supports. Clients start, join and leave within this
-/// time.
+/// The shortest faults phase that a scenario from draw_swarm() can have. The generated clients
+/// start, join and leave within this time.
 inline constexpr sim::Duration kShortestFaultsOfSwarm = sim::Duration::seconds(3);
 
 struct SwarmSettings {
     /// The length of the faults phase, which must be at least kShortestFaultsOfSwarm. The phase is
-    /// extended only if the run's first episode needs more time.
+    /// extended only if the run's first Episode (a sequence of related faults) needs more time.
     sim::Duration faults = sim::Duration::seconds(20);
     FeatureChances features = {};
     /// The number of ZooKeeper servers in every run, or 0 for KRaft. If this is empty, one run in
@@ -43,7 +43,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
 /// the cluster has at least three brokers. Groups also need group.min.session.timeout.ms <= 500.
 Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source);
 
-/// Returns the plan that the default hunt runs for this seed.
+/// Returns the plan that `assize hunt` runs for this seed if no scenario file is given.
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings = {});
 
 // The following functions serve a hunt that is based on a scenario file. The file's [hunt] table

@@ -41,7 +41,8 @@ void NodeCounters::on_event(const sim::Event& event) {
         emitter_of(event).proposals[event.about.subjects[0].name] = {proposal->proposed,
                                                                      proposal->joining.has_value()};
     } else if (const auto* committed = event.as<model::IsrCommitted>()) {
-        // The leader learns the result from the response or from the metadata, whichever arrives
+        // Count a proposed ISR change once, when the leader learns that it was committed. The
+        // leader learns this from the controller's response or from the metadata, whichever arrives
         // first.
         Counted& node = emitter_of(event);
         const auto asked = node.proposals.extract(event.about.subjects[0].name);
@@ -69,8 +70,8 @@ std::vector<NodeCounters::Arrival>::iterator NodeCounters::arrival_in(Counted& n
 void NodeCounters::count_request(const sim::Event& event, std::string_view api) {
     Counted& node = emitter_of(event);
     node.counts.apis[api].received += 1;
-    // The fiber's previous request may have had no response, because of acks=0 or a closed
-    // connection.
+    // Overwrite the arrival time of the fiber's previous request, if it is still stored. That
+    // request got no response, because of acks=0 or a closed connection.
     if (const auto earlier = arrival_in(node); earlier != node.arrivals.end()) {
         earlier->second = event.at;
     } else {

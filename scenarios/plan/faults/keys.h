@@ -24,8 +24,8 @@ struct FaultKind {
 
 /// The processes or hosts that a fault affects. A target has one of these forms:
 /// - A name, such as "broker-1", "producer-1" or "app-1".
-/// - A set: "brokers", "controllers", "clients", "nodes", "zookeepers", or "app" for all copies of
-///   the application.
+/// - A set: "brokers", "controllers", "clients", "nodes", "zookeepers", or "app" for all instances
+///   of the user's application.
 /// - A role in the cluster: "controller" (the active controller), "zookeeper leader" or
 ///   "zookeeper followers".
 /// - A role in a partition: "leader(orders-0)", "followers(orders-0)", "isr(orders-0)" or

@@ -82,8 +82,8 @@ KeyErrors Message::errors() const {
         found.push_back({"error", "'error' is only allowed with fate = \"error\""});
     }
     if (topic && partition) found.push_back({"topic", "'partition' already names the topic"});
-    // Skip the remaining checks if the API is unknown. The codec of the key 'api' reports that
-    // error.
+    // Skip the remaining checks if the API is unknown. That error is reported by the code that
+    // reads the key 'api' from the TOML file.
     if (std::ranges::count(api_names(), api) == 0) return found;
     const bool is_of_kafka = !api.starts_with(kZooKeeperApi) && !api.starts_with(kZabApi);
     if (client_id && !is_of_kafka) found.push_back({"client_id", api + " has no client.id"});

@@ -1,6 +1,6 @@
 #pragma once
 
-// An operator's requests that change topics and brokers.
+// Requests of the simulated administrator (the "operator") that change topics and brokers.
 
 #include <algorithm>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
 
-// Operator actions that change ACLs, quotas and credentials.
+// Actions of the simulated administrator that change ACLs, quotas and credentials.
 
 #include <array>
 #include <cstdint>

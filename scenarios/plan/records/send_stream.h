@@ -10,8 +10,9 @@
 
 namespace assize::scenarios {
 
-/// Yields the sends of a producer in time order. The sends come from the producer's list, or are
-/// drawn from its rule. A rule always gives the same sends, even in a run with a `reseed`.
+/// Yields the sends of a producer in time order. The sends come from ProducerPlan::sends, or are
+/// generated from the producer's SendRule. A SendRule always gives the same sends, even if the run
+/// switches to another seed (Plan::reseed).
 class SendStream {
 public:
     /// Requires: `plan` outlives this object.
@@ -40,11 +41,12 @@ private:
     SendPlan drawn_{.at = sim::Duration::zero(), .topic = {}};
 };
 
-/// Returns the total number of sends without drawing them. For a rule, it uses the expected number.
+/// Returns the total number of sends without generating them. For a producer with a SendRule, the
+/// statistically expected number is used.
 std::int64_t expected_sends(const std::vector<ProducerPlan>& producers);
 
-/// Replaces the producers' rules by explicit lists of the same sends, if there are at most about
-/// 10,000 sends in total. A list shows every record, and makes it possible to remove single
+/// Replaces each producer's SendRule by an explicit list of the same sends, if there are at most
+/// about 10,000 sends in total. A list shows every record, and makes it possible to remove single
 /// records.
 void list_sends_if_few(std::vector<ProducerPlan>& producers);
 

@@ -68,7 +68,8 @@ std::string Addresses::address_for(std::string_view source, std::string_view tar
 }
 
 std::string Addresses::hosts_file(std::string_view node) const {
-    std::array<char, 256> machine{};  // Log4j and ZooKeeper look up the name of the machine.
+    // The hosts file must include this machine's name, because Log4j and ZooKeeper look it up.
+    std::array<char, 256> machine{};
     gethostname(machine.data(), machine.size() - 1);
     std::string text;
     for (const NodeServices& target : nodes_) {

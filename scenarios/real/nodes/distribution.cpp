@@ -87,7 +87,8 @@ sim::Result<void, std::string> check_release(const Distribution& found,
             fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
                         found.version, to_string(default_kafka_for(cluster))));
     }
-    // The simulated clients do not negotiate request versions (see client::versions).
+    // Reject older releases, because the simulated clients send fixed request versions and do not
+    // negotiate them (see client::versions).
     if (cluster.zookeepers > 0 ? !found.is_at_least(3, 9) : !found.is_at_least(4, 1)) {
         return sim::Failure(
             fmt::format("Kafka {} does not have the versions of requests that our clients send: a "

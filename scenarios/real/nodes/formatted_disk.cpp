@@ -16,7 +16,7 @@ namespace assize::scenarios::real {
 
 namespace {
 
-/// Formats FOLDER/disk. The tool opens no socket.
+/// Runs Kafka's StorageTool (kafka-storage.sh) to format FOLDER/disk. The tool opens no socket.
 sim::Result<void, std::string> run_storage_tool(const Distribution& distribution,
                                                 const model::config::Settings& settings,
                                                 const std::vector<std::string>& features,
@@ -38,8 +38,8 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
 std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
                                            const Distribution& distribution) {
     model::metadata::FeatureLevels levels = cluster.features;
-    // Kafka derives the other feature levels from metadata.version, but the model does not. So the
-    // model's levels are passed explicitly.
+    // If metadata.version is set, Kafka derives the other feature levels from it, but the model
+    // does not. So pass all of the model's levels explicitly, to get the same levels in both.
     if (levels.contains(model::metadata::kMetadataVersion)) {
         levels.merge(model::metadata::initial_levels(cluster.features));
     }

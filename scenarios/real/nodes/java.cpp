@@ -19,11 +19,11 @@ std::vector<std::string> java_command(const Distribution& distribution,
     }
     std::vector<std::string> command = {
         distribution.java.string(), "-cp", class_path, "-XX:+IgnoreUnrecognizedVMOptions",
-        // A node runs for only a minute, so the optimizing JIT compiler and a parallel garbage
-        // collector would only cost time.
+        // Turn off the optimizing JIT compiler and the parallel garbage collector. A node runs for
+        // only about a minute, which is too short to benefit from them.
         "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m", "-Xmn64m", "-Xmx1g",
         "-XX:MetaspaceSize=128m",
-        // A JVM that is killed would leave its performance data file behind.
+        // Turn off the performance data file, because a killed JVM would leave that file behind.
         "-XX:-UsePerfData", "-Djava.net.preferIPv4Stack=true", "-Duser.timezone=UTC",
         "-Dlog4j.configuration=file:log4j.properties",
         "-Dlog4j2.configurationFile=log4j2.properties"};
@@ -40,10 +40,12 @@ ChildOptions logging_to(const std::filesystem::path& log) {
 
 sim::Result<void, std::string> write_logging_settings(const std::filesystem::path& folder) {
     const std::string pattern = "[%d{yyyy-MM-dd HH:mm:ss,SSS}] %p %m (%c)%n\n";
-    // The distributions of Kafka 4 use Log4j 2. Older distributions and our pom.xml use reload4j.
+    // Write a configuration for both logging libraries. The distributions of Kafka 4 use Log4j 2.
+    // Older distributions and our pom.xml use reload4j.
     TRY(write_whole_file(folder / "log4j.properties",
                          "log4j.rootLogger=INFO,out\n"
-                         // At INFO, this logger would write a line for each round of polling.
+                         // If this logger were at INFO, it would write a line each time Assize
+                         // polls the server.
                          "log4j.logger.org.apache.zookeeper.server.NIOServerCnxn=WARN\n"
                          "log4j.appender.out=org.apache.log4j.ConsoleAppender\n"
                          "log4j.appender.out.layout=org.apache.log4j.PatternLayout\n"

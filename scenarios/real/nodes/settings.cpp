@@ -24,8 +24,8 @@ constexpr std::string_view kWithheldKeys =
 /// accepts only classes that come with Kafka.
 constexpr std::string_view kKeysWithKnownClasses = "authorizer.class.name replica.selector.class";
 
-/// Smaller values than Kafka's defaults, which are meant for a large machine. Even an idle thread
-/// wakes up several times per second.
+/// Values that need less CPU time and memory than Kafka's defaults, which are meant for a large
+/// machine. Fewer threads are used, because even an idle thread wakes up several times per second.
 const model::config::Settings kCheaperDefaults = {{"background.threads", "4"},
                                                   {"log.cleaner.dedupe.buffer.size", "8388608"},
                                                   {"metric.reporters", ""},
@@ -106,7 +106,8 @@ model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
     const model::config::BrokerConfig config = model::config_of(cluster, node).value();
     model::config::Settings file = config.settings_of_file();
     std::erase_if(file, [](const auto& each) { return is_withheld_from_nodes(each.first); });
-    // Remove the key, because otherwise Kafka would look for a class with an empty name.
+    // The model writes the default replica selector as an empty value. Remove the key in that case,
+    // because Kafka would look for a class with an empty name.
     if (config.replica_selector_class == model::config::ReplicaSelector::kLeader) {
         file.erase("replica.selector.class");
     }
@@ -123,7 +124,8 @@ model::config::Settings kafka_settings(const model::ClusterConfig& cluster,
     }
     for (std::int32_t server = 1; server <= cluster.zookeepers; ++server) {
         file["broker.id"] = file["node.id"];
-        file["broker.id.generation.enable"] = "false";  // Allows ids above 1000.
+        // Kafka reserves the broker ids above 1000 unless id generation is turned off.
+        file["broker.id.generation.enable"] = "false";
         append_to_list(file["zookeeper.connect"],
                        fmt::format("{}:{}", model::zookeeper_name(server),
                                    addresses.port(Service::kZooKeeperClient)));
@@ -146,7 +148,8 @@ model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, 
         {"clientPort", std::to_string(addresses.port(Service::kZooKeeperClient))},
         {"maxClientCnxns", "0"},
         {"admin.enableServer", "false"},  // The admin server would listen on all interfaces.
-        {"standaloneEnabled", "false"}};  // As in the model, even a single server acts as a leader.
+        // As in the model, even a single server runs as the leader of an ensemble.
+        {"standaloneEnabled", "false"}};
     for (std::int32_t other = 1; other <= cluster.zookeepers; ++other) {
         file[fmt::format("server.{}", other)] = fmt::format(
             "{}:{}:{}", model::zookeeper_name(other), addresses.port(Service::kZooKeeperQuorum),

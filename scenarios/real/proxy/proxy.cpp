@@ -145,8 +145,8 @@ void Proxy::forward(sim::Fiber& fiber, const Exit& exit, OwnedDescriptor accepte
     if (!connection) return socket.reset_on_close();
     // The node may have closed its socket while the proxy was connecting. Drop the connection in
     // that case, because without the proxy the node would never have connected or sent anything.
-    // ZooKeeper's election port is an exception. There, the server with the lower id always sends
-    // its name and then closes the connection immediately.
+    // Keep connections to ZooKeeper's election port, because in an election the server with the
+    // lower id always sends its name and then closes the connection immediately.
     if (socket.has_ended() && exit.service != Service::kZooKeeperElection) return;
 
     const auto note_session = [&](std::span<const std::byte> frame) {

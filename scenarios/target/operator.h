@@ -9,8 +9,9 @@
 
 namespace assize::scenarios {
 
-/// The simulated administrator of the cluster. It creates the topics and performs the operator
-/// actions of the plan. It runs on its own host, which no fault affects.
+/// The simulated administrator of the cluster. It uses an admin client to create the topics and to
+/// perform the plan's administrative actions, such as reassignments. It runs on its own host, which
+/// no fault affects.
 class Operator {
 public:
     /// A job that uses an admin client. A job may block.

@@ -38,8 +38,8 @@ std::vector<model::TopicPartition> all_partitions(const World& world) {
 /// leaders.
 /// Requires: There is an active controller.
 bool has_dead_successor(const World& world) {
-    // No check is needed for real brokers. A real broker that knows of a different controller than
-    // the active one does not count as running anyway.
+    // Skip this check for real brokers. If a real broker knows of a controller other than the
+    // active controller, the recovery check already treats that broker as not running.
     if (!world.cluster().model_cluster()) return false;
     const model::Cluster& cluster = world.model_cluster();
     const auto* active = cluster.view(cluster.name_of(*cluster.active_controller()));

@@ -57,8 +57,8 @@ private:
 
     const World& world_;
     const std::set<std::string> living_;
-    /// The partition that made the last call of is_whole() fail. The next call checks this
-    /// partition first, before it builds the list of all partitions.
+    /// The partition that had not recovered at the last call of is_whole(). The next call checks
+    /// this partition first, before it builds the list of all partitions.
     mutable std::optional<model::TopicPartition> last_lack_;
 };
 

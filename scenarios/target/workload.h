@@ -5,7 +5,8 @@
 
 namespace assize::scenarios {
 
-/// An application that uses a Kafka client. The object survives restarts of its process.
+/// A simulated application that uses a Kafka client. When the application's process restarts, the
+/// same Workload object is used again.
 class Workload {
 public:
     virtual ~Workload() = default;

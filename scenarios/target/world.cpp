@@ -121,8 +121,8 @@ sim::Process& World::add_client(const std::string& name, const ClientHost& host,
 
 sim::Process& World::add_helper(const std::string& name, sim::FiberBody body,
                                 const ClientHost& options) {
-    // The clocks of the cluster have been running since the start of the simulation, so the new
-    // clock must be advanced by the same time.
+    // The new host may be added in the middle of the run. Advance its wall clock by the elapsed
+    // simulation time, because the clocks of the existing hosts have already advanced that far.
     sim::ClockOptions clock = options.clock;
     clock.wall_at_start = clock.wall_at_start + simulation_.now().since_origin();
     sim::Host& host = simulation_.add_host({.name = name, .clock = clock});
@@ -158,8 +158,8 @@ sim::HostId World::host_of_real_connection(std::string_view client_id, sim::Host
 
 bool World::is_absent_client(std::string_view name, sim::Instant until) const {
     if (!is_external_client(name) || name == kExternalClients) return false;
-    // host_of_real_client() assigns a host part to a client id that it has not seen before, which
-    // would change the trace. So return early for such an id.
+    // Return early for a client.id that has not been seen yet. Otherwise host_of_real_client()
+    // would allocate a host id for this client.id, and the allocation would change the trace.
     const std::string id = format::parse_target(name)->name;
     if (!host_parts_.contains(id) && host_parts_.size() + 1 < sim::kHostPartsMax) return true;
     const auto first = first_requests_.find(host_of_real_client(id));

@@ -41,7 +41,8 @@ public:
     Logins& logins() const { return *logins_; }
     /// Returns the addresses of all brokers, which simulated clients use as bootstrap servers.
     std::vector<sim::Address> bootstrap() const;
-    /// Returns the address of the broker's listener that the users of a secure cluster connect to.
+    /// Returns the address of the broker's client listener. If the broker does not have the client
+    /// listener that the plan uses, returns the address of its first listener.
     sim::Address address_of(const std::string& broker) const;
 
     // --- Nodes and clients, ordered by number.
@@ -79,22 +80,25 @@ public:
     sim::Process& add_external_clients(const ExternalClients& external_clients);
     /// Returns null if the run has no real clients.
     const ExternalClients* external_clients() const { return external_clients_; }
-    /// Returns the host id that network rules use for the real clients with this client.id.
+    /// Returns the host id under which the simulated network knows the real clients with this
+    /// client.id.
     ///
     /// All real clients share one simulated host. That host is divided into "host parts", one for
-    /// each client.id, so that a rule can select a single client.id. If the parts run out, the
-    /// remaining client ids share one part.
+    /// each client.id, so that a network fault can affect a single client.id. If the parts run out,
+    /// the remaining client ids share one part.
     /// Requires: The run has real clients.
     sim::HostId host_of_real_client(std::string_view client_id) const;
-    /// Like the function above, but returns a part of the host `of`. That host is either the shared
-    /// host of the real clients, or the host of one copy of the application.
+    /// Returns the host id for the real clients that have this client.id and run on the host `of`.
+    /// `of` is either the host that all real clients share, or the host of one instance of the
+    /// user's application.
     sim::HostId host_of_real_client(std::string_view client_id, sim::HostId of) const;
     /// Like host_of_real_client(), but also records when this client.id was first used. Call it for
     /// the first request of a connection.
     sim::HostId host_of_real_connection(std::string_view client_id, sim::HostId of) const;
-    /// Returns the names of the copies of the application.
+    /// Returns the names of the instances ("copies") of the user's application.
     const std::vector<std::string>& copies() const { return copies_; }
-    /// Returns the client ids that faults or connections have used, each with its host part number.
+    /// Returns the client ids that faults or connections have used. Each client.id is mapped to the
+    /// number that identifies it within the simulated host of the real clients.
     const auto& real_client_ids() const { return host_parts_; }
     /// Returns true if `name` has the form "client(ID)" and no real client has sent a request with
     /// that client.id by the time `until`.
@@ -107,7 +111,8 @@ public:
     /// process have the same requirement.
     sim::Process& process(std::string_view name) const;
     sim::Host& host(std::string_view name) const;
-    /// Returns the host id for network rules. For "client(ID)", the id refers to a part of a host.
+    /// Returns the id by which the simulated network identifies a node or client. For the name
+    /// "client(ID)", the id selects only the real clients whose client.id is ID.
     sim::HostId host_id(std::string_view name) const;
     sim::HostSet hosts(const std::vector<std::string>& names) const;
     /// Returns the clock options that the plan specifies for a node or client.
@@ -137,10 +142,10 @@ public:
     /// available.
     const model::metadata::PartitionRegistration* registration(
         const model::TopicPartition& partition) const;
-    /// Returns the partitions that currently exist. For a topic that never changes, the partitions
-    /// come from the plan. For a topic that an operator creates, deletes or extends, they come from
-    /// the active controller. In a run with real clients, every topic is treated as one that may
-    /// change.
+    /// Returns the partitions that currently exist. If an admin action creates, deletes or extends
+    /// a topic, its partitions come from the active controller. The partitions of all other topics
+    /// come from the plan. In a run with real clients, any topic may change, so the active
+    /// controller is always used.
     std::vector<model::TopicPartition> partitions() const;
     /// Returns all partitions that a topic has at any time during the run.
     std::vector<model::TopicPartition> partitions_ever(std::string_view topic) const;
@@ -166,13 +171,16 @@ private:
     std::vector<std::string> placed_;           // The hosts that have a rack and have been created.
     /// The partitions of the topics that are not in changed_topics_.
     std::vector<model::TopicPartition> fixed_partitions_;
-    std::set<std::string> changed_topics_;  // The topics that an operator changes.
-    std::map<std::string, sim::Process*, std::less<>> others_;      // Clients and helpers.
+    std::set<std::string> changed_topics_;  // The topics that the plan's admin actions change.
+    /// The processes that are not nodes: clients, and helpers such as the simulated administrator.
+    std::map<std::string, sim::Process*, std::less<>> others_;
     std::map<std::string, Workload*, std::less<>> users_;           // The workload of each client.
     std::map<std::string, sim::ClockOptions, std::less<>> clocks_;  // The clock of each client.
-    /// The host part number for each client.id.
+    /// Maps each real client.id to the number that identifies it within the simulated host that all
+    /// real clients share. See host_of_real_client().
     mutable std::map<std::string, std::uint32_t, std::less<>> host_parts_;
-    /// The time of the first request from each host part.
+    /// The time of the first request of each real client.id. The key is the host id that
+    /// host_of_real_client() returns for the client.id.
     mutable std::map<sim::HostId, sim::Instant> first_requests_;
 };
 

@@ -19,7 +19,8 @@
 
 namespace assize::scenarios {
 
-/// State that a generator shares with ASSIZE_RC_ASSERT_HOLDS, which shrinks plans itself.
+/// The state of the current RapidCheck test case. The plan generators share this state with
+/// ASSIZE_RC_ASSERT_HOLDS, because that macro shrinks a failing plan with Assize's own shrinker.
 struct PropertyCase {
     /// The parts of the last generated plan that shrinking must not change.
     Fixed fixed = Fixed::kNothing;

@@ -67,8 +67,9 @@ inline bool has_reported_failure() {
 
 inline void assert_in_property(const char* file, int line, const Plan& plan, std::string property,
                                CaveatPolicy caveats = {}) {
-    // After a failure, RapidCheck calls the property again and again to shrink its arguments. Each
-    // call would shrink a plan again, so discard the case if a failure is already reported.
+    // Discard this test case if a failure has already been reported. After a failure, RapidCheck
+    // calls the property many times to shrink its arguments. If these calls were not discarded,
+    // each of them would run Assize's shrinker again.
     current_case.is_reported = has_reported_failure();
     if (current_case.is_reported) RC_DISCARD("See the failure above.");
     if (::testing::Test::HasFailure()) {

@@ -96,8 +96,8 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
         return wanted.empty() || each.property == wanted || ends_process(each);
     });
     if (failure == outcome.failures.end()) return check_without_failure(outcome);
-    // Do not shrink a plan that failed because an expected violation did not occur. Even an empty
-    // plan fails in that way.
+    // If the plan failed only because an expected violation did not occur, do not shrink the plan.
+    // Shrinking would remove everything, because an empty plan also lacks the violation.
     if (failure->signature.ends_with(kNotAsExpected)) {
         return keep_for_test({.plan = plan, .failure = *failure}, "", options);
     }

@@ -42,7 +42,8 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
     if (settings.seed.empty()) settings.seed = "1";
     HuntOptions hunt;
     if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
-    // A CI check must not pass if the audit made no runs.
+    // Reject --runs 0 together with --fail-on or --junit. Otherwise a CI job would pass without
+    // testing anything.
     const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
     if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
         return sim::Failure(
@@ -97,7 +98,8 @@ ExitCode exit_code_of_audit(const audit::AuditResult& result,
     ExitCode code = ExitCode::kHeld;
     for (const audit::Row& row : result.rows) {
         if (has_harm(row, fail_on)) return ExitCode::kViolated;
-        // A CI check must not pass just because some runs were not made.
+        // With --fail-on, the result is undecided if a fault was never run or a topic was not
+        // simulated. Otherwise a CI job could pass because of missing runs.
         const bool is_untried = row.runs == 0 && row.not_applicable.empty();
         if ((is_untried || !result.topics_left_out.empty()) && !fail_on.empty())
             code = ExitCode::kUndecided;

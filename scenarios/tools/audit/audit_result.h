@@ -51,8 +51,10 @@ inline constexpr sim::Duration kLongestFailover = sim::Duration::seconds(55);
 /// A group of topics that react to faults in the same way. One simulated topic represents the whole
 /// group.
 struct TopicGroup {
-    std::string simulated;           // The name of the simulated topic.
-    std::vector<std::string> names;  // The group's topics that the audit's inputs list.
+    std::string simulated;  // The name of the simulated topic.
+    /// The names of the topics in this group. Only topics that the audit's inputs list are
+    /// included.
+    std::vector<std::string> names;
     std::string description;  // For example, "2 replicas in 1 rack, min.insync.replicas=1, delete".
     bool is_internal = false;
     /// True if the group includes future topics that are created with the brokers' defaults.
@@ -92,7 +94,7 @@ struct Cell {
 
 /// How often a kind of fault occurs in practice.
 enum class Frequency : std::uint8_t {
-    kCommon,  // One node, client or message fails, or an operator performs a rolling restart.
+    kCommon,  // A single node, client or message fails, or the cluster gets a rolling restart.
     /// Several nodes fail for the same reason, or a node crashes while a follower is slow.
     kOccasional,
     kRare,  // Hardware fails while replicas are missing, or it fails on all hosts at once.

@@ -35,7 +35,8 @@ struct Source {
 
 /// A sentence about something that the audit assumed or ignored.
 struct Note {
-    /// The effect that the note can have on the audit's result, most serious first.
+    /// Says which results of the audit the assumed or ignored fact could change: data loss,
+    /// outages, or no result. The most serious value comes first.
     enum class Weight : std::uint8_t { kLoss, kOutage, kNone };
     Weight weight;
     std::string text;
@@ -73,9 +74,9 @@ struct Topic {
 
 /// A producer or a consumer.
 struct Client {
-    /// A librdkafka key. All other keys in `config` are keys of the Java client. If this key is
-    /// "true", librdkafka stores the offset of a record before the application processes the
-    /// record. An automatic commit can then include an unprocessed record.
+    /// If this librdkafka setting is "true", librdkafka stores the offset of a record before the
+    /// application processes the record. An automatic commit can then include an unprocessed
+    /// record. This is the only key in `config` that the Java client does not have.
     static constexpr const char* kAutoOffsetStore = "enable.auto.offset.store";
 
     model::config::Scope scope;  // kProducer or kConsumer.
@@ -108,8 +109,8 @@ struct Edit {
 /// - `{TOPIC=2}` is the replication factor of the topic TOPIC, which is currently 2.
 struct Place {
     Edit edit;
-    /// Used if the edit sets a number of nodes. Other places, such as other node pools, already
-    /// provide this many nodes. The edit therefore writes the new total minus this number.
+    /// For an edit that sets a node count, the number of nodes that are defined elsewhere, for
+    /// example in other node pools. The edit writes the new total minus this number.
     std::int32_t counted_elsewhere = 0;
     /// A hash of the lines that the edit replaces, from fingerprint_of(). The lines themselves are
     /// not stored, because they could contain a secret.
@@ -126,8 +127,9 @@ struct Section {
     std::optional<Place> for_other_keys = std::nullopt;
 };
 
-/// The events that erase the files of a node without a volume. The values are cumulative. For
-/// example, kLostHost also includes the case of kNewContainer.
+/// Says when a node without a persistent volume loses its files. Each value also includes the
+/// values above it. For example, with kLostHost the files are also lost when the container is
+/// replaced.
 enum class ErasedBy : std::uint8_t {
     kNewContainer,  // When the container is replaced. A restarted container keeps its files.
     kLostHost,      // When the host is lost. Kubernetes then replaces the pod and its emptyDir.
@@ -138,9 +140,12 @@ enum class ErasedBy : std::uint8_t {
 /// Invariant: a deployment contains no secrets.
 struct Deployment {
     std::vector<Source> sources = {};
-    std::optional<KafkaVersion> version = std::nullopt;  // Empty if no input specifies the version.
-    std::vector<Node> nodes = {};  // Empty if the inputs describe only clients or topics.
-    std::int32_t zookeepers = 0;   // The number of ZooKeeper servers. It is 0 in KRaft mode.
+    /// The Kafka release, or std::nullopt if no input specifies the release.
+    std::optional<KafkaVersion> version = std::nullopt;
+    /// The brokers and controllers. The list is empty if the inputs describe only clients or
+    /// topics.
+    std::vector<Node> nodes = {};
+    std::int32_t zookeepers = 0;  // The number of ZooKeeper servers. It is 0 in KRaft mode.
     bool zookeepers_have_volumes = true;
     std::vector<Topic> topics = {};  // Includes the internal topics if an input lists them.
     std::vector<Client> clients = {};
@@ -156,7 +161,8 @@ struct Deployment {
     ErasedBy erased_by = ErasedBy::kNewContainer;
     bool has_known_defaults = true;  // False if the sources describe topics, but no broker.
 
-    /// Returns the release whose features the cluster has.
+    /// Returns the release that determines which features are enabled. This is the older of
+    /// `version` and `metadata_version`.
     KafkaVersion feature_version() const {
         return std::min(version.value_or(KafkaVersion()),
                         metadata_version.value_or(KafkaVersion()));
@@ -182,10 +188,11 @@ struct Deployment {
 
 /// A change of one setting of a deployment.
 struct Change {
-    /// These keys are not Kafka settings. kReplicationFactor has the scope kTopic, and the other
-    /// keys have the scope kBroker.
+    /// The following constants are values for `key` that are not real Kafka settings.
+    /// kReplicationFactor has the scope kTopic, and the other constants have the scope kBroker.
     static constexpr const char* kReplicationFactor = "replication.factor";
-    static constexpr const char* kVolumes = "volumes";  // The value is "true" or "false".
+    /// Whether the nodes have persistent volumes. The value is "true" or "false".
+    static constexpr const char* kVolumes = "volumes";
     static constexpr const char* kBrokers = "brokers";  // The number of brokers.
     /// The number of controllers or ZooKeeper servers.
     static constexpr const char* kVoters = "voters";
@@ -194,7 +201,8 @@ struct Change {
     static constexpr const char* kRacks = "racks";
 
     model::config::Scope scope;  // kBroker, kTopic, kProducer or kConsumer.
-    std::string key;  // Kafka's name of the key. For a client, this is the Java client's name.
+    /// The name of the setting in Kafka. A client setting uses the name from the Java client.
+    std::string key;
     std::string present;
     std::string proposed;
     std::vector<std::string> topics = {};  // The topics to change, if `scope` is kTopic.

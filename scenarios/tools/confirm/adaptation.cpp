@@ -53,7 +53,8 @@ void slow_down_nodes(Plan& plan) {
     }
 }
 
-/// Returns the reasons why the plan cannot run on real Kafka even if its triggers are replaced.
+/// Returns the reasons why the plan cannot run on real Kafka. Ignores problems with the events that
+/// trigger faults, because such triggers can be replaced.
 std::vector<FileError> lasting_refusals(Plan plan, std::string_view path) {
     for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
     return real::refusals_of(plan, path);
@@ -63,9 +64,9 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
     const RunResult whole = run(plan);
     if (whole.lacks_verdict()) return sim::Failure(whole.errors.front().what);
     auto anomaly = anomaly_of(whole.verdict, rehearse(plan, 0).verdict, caveat);
-    // The code below rejects an anomaly that the plan causes without any fault. However, some real
-    // bugs also need no fault. The test therefore applies only if the anomaly is a stall, and Kafka
-    // does not guarantee progress in this configuration.
+    // The code below rejects an anomaly that occurs even without faults. Apply this test only if
+    // the anomaly is a stall and Kafka does not guarantee progress in this configuration. Other
+    // anomalies are accepted without the test, because some real bugs need no fault.
     if (!anomaly || anomaly->stalled.empty() || anomaly->not_promised.empty()) return anomaly;
     Plan calm = plan;
     calm.faults.clear();
@@ -94,8 +95,8 @@ std::vector<ChangedPlan> candidates_for(Plan plan) {
     return all;
 }
 
-/// Returns the number of rehearsals that show the anomaly. Returns std::nullopt if that number is
-/// not greater than `to_beat`.
+/// Simulates the plan up to kRehearsals times with rehearse(), and returns how many of these runs
+/// show the anomaly. Returns std::nullopt if that number is not greater than `to_beat`.
 std::optional<int> times_shown(const Plan& plan, const Anomaly& anomaly, int to_beat) {
     int possible = kRehearsals;
     for (int number = 0; number < kRehearsals && possible > to_beat; ++number) {

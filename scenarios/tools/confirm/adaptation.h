@@ -14,7 +14,8 @@
 
 namespace assize::scenarios::confirm {
 
-/// The number of rehearsals (see rehearse()) that are used to evaluate a plan.
+/// The number of simulated trial runs that evaluate a plan before it runs on real Kafka. See
+/// rehearse().
 inline constexpr int kRehearsals = 10;
 
 /// Runs a plan in the simulator as a rehearsal for a run on real Kafka. The checkers do not see the
@@ -35,16 +36,17 @@ struct Control {
     std::string without;
 };
 
-/// A plan that was adapted to run on real processes. The adapted plan and its control plan have no
-/// expectations.
+/// A plan that was adapted to run on real Kafka processes. The expected results ([expect]) are
+/// removed from both the adapted plan and its control plan.
 struct Adaptation {
     Anomaly anomaly;
     Plan plan;
-    /// One sentence for each change. Empty if the plan is unchanged.
+    /// One sentence for each change that was made to the original plan.
     std::vector<std::string> changes;
     int shown = 0;  // The number of rehearsals of `plan` that show the anomaly.
-    /// Empty if the plan has no fault, or if the anomaly remains no matter which single fault is
-    /// removed.
+    /// The plan for the control run, which omits the fault that causes the anomaly. It is
+    /// std::nullopt if `plan` has no fault, or if removing any single fault does not prevent the
+    /// anomaly.
     std::optional<Control> control = std::nullopt;
 };
 

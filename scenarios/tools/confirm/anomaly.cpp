@@ -61,10 +61,10 @@ std::map<std::string, std::vector<std::string>> finding_in(const checkers::Verdi
     return finding;
 }
 
-/// Returns true if clients would observe the violations in `finding` as `symptom`. Normally both
-/// name the same guarantee, but there is one exception. If a transaction stays open only at the
-/// leader, clients see only that a consumer waits. To clients, this looks like any other
-/// transaction that never closes.
+/// Returns true if clients would observe the violations in `finding` as `symptom`. Normally the
+/// violation and the symptom name the same guarantee. The exception is a transaction that stays
+/// open only at the partition leader. The model reports that a consumer does not catch up, but to
+/// clients it looks like a transaction that never closes.
 bool is_symptom_of(const Symptom& symptom,
                    const std::map<std::string, std::vector<std::string>>& finding) {
     if (symptom.property == to_string(checkers::Property::kTransactionsClose) &&
@@ -74,13 +74,15 @@ bool is_symptom_of(const Symptom& symptom,
     return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
 }
 
-/// Completes `anomaly` with information from `whole`. This verdict includes the internal events of
-/// the nodes, so unlike `of_clients` it knows the causes of violations.
+/// Completes `anomaly` with information from the verdict `whole`. `whole` is based on all events,
+/// including the internal events of the nodes, so it knows the causes of violations. `of_clients`
+/// is based only on what clients see.
 Anomaly explained(Anomaly anomaly, const checkers::Verdict& whole,
                   const checkers::Verdict& of_clients,
                   const std::map<std::string, std::vector<std::string>>& finding) {
     const PropertyVerdict* tried = nullptr;
-    std::map<std::string_view, std::vector<std::string>> others;  // Keyed by reason.
+    // The violated guarantees that are not part of the anomaly, by the reason for leaving them out.
+    std::map<std::string_view, std::vector<std::string>> others;
     for (const PropertyVerdict& each : whole.properties) {
         if (!each.has_violation()) continue;
         const auto is_its = [&](const Symptom& symptom) {

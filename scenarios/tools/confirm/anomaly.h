@@ -14,20 +14,22 @@ namespace assize::scenarios::confirm {
 /// One way in which a run violates one guarantee.
 struct Symptom {
     std::string property;  // The name of the guarantee, such as "delivery.at-most-once".
-    std::string kind;      // An entry of PropertyVerdict::anomalies, such as "duplicate-write".
+    /// The kind of violation, such as "duplicate-write". It comes from PropertyVerdict::anomalies.
+    std::string kind;
     checkers::Promise promise;
     auto operator<=>(const Symptom&) const = default;
 };
 
 /// The failure of a simulated run, described by the symptoms that clients can observe.
 struct Anomaly {
-    /// Never empty. Liveness symptoms are never mixed with other symptoms, because a slow machine
-    /// can also cause liveness symptoms.
+    /// The set is never empty. It contains either only liveness symptoms or no liveness symptoms.
+    /// The two kinds are kept apart, because a slow machine alone can cause liveness symptoms.
     std::set<Symptom> symptoms;
-    /// All liveness guarantees that the run violates. Empty if `symptoms` are not about liveness.
+    /// If `symptoms` are liveness symptoms, this set holds all liveness guarantees that the run
+    /// violates. Otherwise the set is empty.
     std::set<std::string> stalled = {};
-    /// The reason why Kafka does not give the violated guarantees in this configuration. Empty if
-    /// Kafka gives at least one of them.
+    /// The reason why Kafka does not give the violated guarantees in this configuration. The string
+    /// is empty if Kafka does give at least one of these guarantees.
     std::string not_promised = {};
     /// Describes the violations that are not part of this anomaly. There is one sentence for each
     /// reason why violations were left out.
@@ -47,9 +49,10 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
                                              const checkers::Verdict& of_clients,
                                              std::string_view caveat);
 
-/// Returns true if `verdict` has one of the anomaly's symptoms. The verdict must have been decided
-/// without the internal events of nodes. A liveness symptom does not count if the run also violates
-/// a liveness guarantee outside Anomaly::stalled.
+/// Returns true if `verdict` has one of the anomaly's symptoms. For a liveness anomaly, returns
+/// false if the run also violates a liveness guarantee that the original run kept (see
+/// Anomaly::stalled). `verdict` must be based only on what clients see, and not on the internal
+/// events of nodes.
 bool shows(const Anomaly& anomaly, const checkers::Verdict& verdict);
 
 /// Returns a text such as "duplicate-write (delivery.at-most-once, delivery.exactly-once)".

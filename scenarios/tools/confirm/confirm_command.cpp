@@ -136,7 +136,8 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
         return sim::Failure(needs_plan_of_hunt(choice.path));
     const bool is_name = !std::filesystem::exists(choice.path, ignored) &&
                          choice.path.find_first_of("./") == std::string::npos;
-    // Scenario names use underscores and caveat ids use hyphens, so a hyphen indicates a caveat.
+    // The argument can name a scenario or a caveat (a known cause of violations). A hyphen
+    // indicates a caveat, because scenario names use underscores instead.
     const std::string caveat =
         is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
     if (!caveat.empty()) {

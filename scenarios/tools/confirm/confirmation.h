@@ -48,8 +48,9 @@ struct Confirmation {
     std::string promise_in_words() const;
     /// Returns the result of the control run, or the reason why there is no control run.
     std::string control_in_words() const;
-    /// Returns the caveat that causes the anomaly in the model. Returns null if there is no such
-    /// caveat, or if the caveat has no `cause_in`.
+    /// Returns the known cause (caveat) of the anomaly in the simulated run. Returns null if the
+    /// cause is unknown, or if the caveat does not say where in Kafka the cause is
+    /// (CaveatInfo::cause_in).
     const checkers::CaveatInfo* cause() const;
     bool needs_java_client() const { return cause() && !cause()->client_does.empty(); }
     /// Describes what the attempts cannot confirm. The attempts use real nodes but simulated

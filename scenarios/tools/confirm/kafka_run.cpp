@@ -28,9 +28,10 @@ std::vector<std::string> errors_of_child(const std::filesystem::path& out) {
     return errors;
 }
 
-/// Returns one sentence for each fault that had no effect in the real run. The run reports a
-/// required fault in `errors` (see FaultDriver::errors()), and an optional fault in its notes (see
-/// FaultDriver::idle()). An optional fault is skipped if it had no effect in the model either.
+/// Returns one sentence for each fault that had no effect in the real run. If such a fault is
+/// required, it is listed in `errors` (see FaultDriver::errors()). If it is optional, it is listed
+/// in the run's notes (see FaultDriver::idle()). An optional fault is not reported if it also had
+/// no effect in the simulated run `model`.
 std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, const SavedRun& run,
                                         const SavedRun* model) {
     std::vector<std::string> idle;

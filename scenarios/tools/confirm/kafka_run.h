@@ -31,7 +31,9 @@ struct KafkaRun {
     std::string summary = {};
     std::vector<std::string> hints = {};  // The differences between this run and the simulated run.
     std::string folder = {};  // The run's folder, relative to the folder of the confirmation.
-    std::optional<SavedRun> run = {};  // Empty if the run wrote no verdict.
+    /// The results that were read from the run's folder, or std::nullopt if the run wrote no
+    /// verdict.
+    std::optional<SavedRun> run = {};
 
     /// Returns "shown", "missed", "idle" or "no-verdict". For a control run, "missed" is replaced
     /// by "held", or by "other-violation" if the run violated another guarantee.

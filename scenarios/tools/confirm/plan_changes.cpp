@@ -23,14 +23,15 @@ namespace {
 
 using namespace sim::literals;
 
-/// A message that is older than this is unlikely to be the cause of an event.
+/// A message is unlikely to have caused an event if it precedes the event by more than this time.
 constexpr sim::Duration kMessageAgeMost = 100_ms;
 
 sim::Duration rounded_up(sim::Duration time, sim::Duration unit) {
     return (time + unit - 1_ns) / unit * unit;
 }
 
-/// The moment at which a fault started, expressed both as a time and as a message.
+/// The moment at which a fault started in a simulated run. It is stored as a time and, if possible,
+/// as the message that preceded the fault's trigger.
 struct FaultMoment {
     sim::Duration at = 0_s;  // Measured from the start of the faults phase.
     std::optional<AtEvent> after_message;
@@ -67,7 +68,8 @@ private:
         sim::Instant at;
     };
 
-    /// Ignores routine messages such as Fetch, because their count differs on a real node.
+    /// Remembers a message as the last message of its process. Skips routine messages such as
+    /// Fetch, because a real node sees a different number of them.
     void on_message(const sim::Event& event, const auto& message) {
         if (event.about.changed == sim::Changed::kNo) return;
         EventPattern pattern{.event = std::string(event.kind.name),
@@ -94,7 +96,8 @@ private:
     std::optional<sim::Instant> phase_began_;
     std::map<std::string, std::uint64_t> counts_;
     std::map<sim::ProcessId, SeenMessage> last_messages_;
-    // The last message before each event whose kind is in `kinds_`.
+    // For each event that could trigger a fault (see `kinds_`), the node's last message before the
+    // event.
     std::map<sim::EventId, SeenMessage> messages_before_;
 };
 
@@ -140,7 +143,8 @@ using sim::Duration;
 constexpr Duration kLongerWarmUp = 4_s;
 constexpr Duration kGapBetweenFaults = 1_s;
 constexpr std::int64_t kTimeFactor = 3;
-/// Timeouts of this size or larger mean "never", so they are not multiplied.
+/// A timeout of this length or longer is treated as infinite, so it is not multiplied when the plan
+/// is slowed down.
 constexpr std::int64_t kTimeoutMsMost = 300'000;
 
 /// A function that maps a time to a later time, and preserves the order of times. Times are

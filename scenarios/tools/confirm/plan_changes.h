@@ -28,7 +28,7 @@ enum class Substitute : bool {
 /// Requires: no other simulation exists in this thread.
 ChangedPlan with_visible_triggers(const Plan& plan, Substitute substitute = Substitute::kMessage);
 
-/// Returns true if the fault ends a JVM, so that a new JVM has to start.
+/// Returns true if the fault terminates a node. On real Kafka, a new JVM then has to start.
 bool restarts_node(FaultPlan fault);
 
 /// Returns variants of the plan that allow for the slowness of JVMs. There is one variant for each

@@ -1,7 +1,7 @@
 #pragma once
 
-// This file implements the option --on. The small program assize_run does not link run_on_kafka.cpp
-// (see docs/adr/0020).
+// This file implements the option --on, which runs a plan on real Kafka. The reduced program
+// `assize-run` does not link run_on_kafka.cpp (see docs/adr/0020).
 
 #include <string>
 
@@ -17,7 +17,8 @@ namespace assize::scenarios {
 sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, const Plan& plan,
                                                       const CommonOptions& common);
 
-/// Implements the option --on of `assize run`. See PrepareRealRun.
+/// Finds the real Kafka installation that `assize run --on` names, and prepares it for the plan.
+/// PrepareRealRun documents the errors.
 sim::Result<RealRun, LoadError> prepare_real_run(const std::string& on, const Plan& plan,
                                                  const std::string& path,
                                                  const CommonOptions& common);

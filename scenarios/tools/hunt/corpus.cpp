@@ -85,7 +85,7 @@ CorpusJson json_of_entry(const CorpusEntry& corpus_entry) {
             {"open", corpus_entry.is_open()}};
 }
 
-// --- add
+// --- The command `assize corpus add`.
 
 /// Returns the file of a smaller plan for the same failure, if the corpus has one.
 std::optional<std::string> find_smaller(const std::string& folder, const FailingPlan& failing) {
@@ -127,7 +127,7 @@ ExitCode add_to_corpus(const CorpusOptions& options, const CommonOptions& common
     return ExitCode::kHeld;
 }
 
-// --- list
+// --- The command `assize corpus list`.
 
 ExitCode list_corpus(const std::vector<CorpusEntry>& corpus, const CommonOptions& common) {
     if (common.json) {
@@ -151,7 +151,7 @@ ExitCode list_corpus(const std::vector<CorpusEntry>& corpus, const CommonOptions
     return ExitCode::kHeld;
 }
 
-// --- verify
+// --- The command `assize corpus verify`.
 
 std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
                                         const CorpusOptions& options, const CommonOptions& common) {

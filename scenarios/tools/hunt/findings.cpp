@@ -73,7 +73,8 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
     }
     const Failure& failure = outcome.failures.front();
     FailureKind* kind = find_kind(result_.kinds, failure);
-    // Only the first shard runs the corpus. The other shards look up known failures in its files.
+    // Only the first shard runs the plans of the corpus. To recognize a known failure, every other
+    // shard looks up the failure's signature in the corpus.
     if (!kind && options_.shard.index > 0) {
         const CorpusEntry* corpus_entry = find_open(options_.corpus, failure);
         if (corpus_entry) kind = &add_known(*corpus_entry, failure, outcome);
@@ -193,7 +194,8 @@ std::string Findings::origin_of(const FailureKind& kind) const {
 /// Saves the plan in the corpus. If the file cannot be written, the user can still reproduce the
 /// failure from the seed in the hunt's result.
 void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
-    // No plan file is needed, because the scenario itself reproduces this failure.
+    // Save no plan if the failure is an unmet expectation of the scenario, because the scenario
+    // itself reproduces such a failure.
     if (kind.failure.signature.ends_with(kNotAsExpected)) return;
     const auto corpus_entry = keep(options_.keep_in, plan, kind.failure, note);
     if (corpus_entry) {

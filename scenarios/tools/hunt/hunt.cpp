@@ -69,10 +69,11 @@ constexpr std::int64_t kNsPerSecond = 1'000'000'000;
 /// One in this many passing runs is repeated to check that it is deterministic.
 constexpr std::uint64_t kRepeatEvery = 64;
 /// The percentage of the time budget that the search may use. The rest is needed to write the
-/// results. If a failure must be shrunk, the smaller kSearchPartWithFailures applies.
+/// results. If a failure must be shrunk, the search may use only kSearchPartWithFailures percent.
 constexpr std::int64_t kSearchPart = 95;
 constexpr std::int64_t kSearchPartWithFailures = 70;
-/// The percentage of the budget for trying each kind of fault alone, at the end of the search.
+/// The percentage of the time budget that is reserved for finding out which faults lose records.
+/// After the search, the hunt uses this time to try each kind of fault alone.
 constexpr std::int64_t kSingleFaultsPart = 15;
 /// The time to shrink one kind of failure if there is no budget.
 constexpr std::int64_t kShrinkSeconds = 60;
@@ -102,9 +103,9 @@ public:
         Plan plan = corpus_entry(job).plan;
         std::erase_if(plan.expect,
                       [](auto& each) { return each.second != checkers::Status::kHeld; });
-        // Kafka does not give this guarantee in the plan's configuration, so a violation would not
-        // normally fail the run. The violation counted as a failure when the plan was saved. Expect
-        // the guarantee to hold, so that the violation counts again.
+        // A failure that was found with --strict may violate a guarantee that Kafka does not give
+        // in the plan's configuration. Such a violation does not normally fail a run. Expect the
+        // guarantee to hold, so that the violation fails the run again.
         const std::string& property = corpus_entry(job).failure.property;
         if (corpus_entry(job).judged() == Judged::kAll && checkers::find_property(property))
             plan.expect[property] = checkers::Status::kHeld;
@@ -160,7 +161,8 @@ private:
     const Stopwatch stopwatch_;
     Findings findings_;
     std::uint64_t next_ = 0;
-    /// The first outcome of each job that is being repeated.
+    /// Some jobs run twice to check determinism. This map holds the outcome of the first run until
+    /// the second run ends.
     std::map<std::uint64_t, Outcome> first_outcomes_;
     std::deque<std::uint64_t> repeats_;  // The jobs whose repetition has not started yet.
 };
@@ -206,7 +208,7 @@ std::optional<std::uint64_t> Hunt::next_job() {
     if (jobs_.is_replay(next_)) return next_++;
     const HuntLimits& limits = options_.limits;
     if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    // Count the runs that come before this run, including the runs of other shards.
+    // The --runs limit applies to all shards together, so count the earlier runs of all shards.
     const std::uint64_t before = jobs_.seed(next_) - options_.seed;
     if (limits.runs && before >= static_cast<std::uint64_t>(*limits.runs)) return std::nullopt;
     return next_++;
@@ -241,9 +243,9 @@ bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const 
 
 // --- The faults that lose records.
 
-/// Returns true if the hunt uses scenario files and some runs lost records. Returns false for the
-/// swarm, because each of its runs has a different configuration, so its losses have no common
-/// explanation.
+/// Returns true if the hunt uses scenario files and some runs lost records. Returns false for a
+/// hunt on random clusters. Each run of such a hunt has a different configuration, so the losses
+/// have no common explanation.
 bool Hunt::has_losses_to_explain() const {
     const auto& seeds = findings_.result().loss_seeds;
     return !seeds.empty() && !options_.source.file(seeds.front()).empty();
@@ -296,7 +298,7 @@ std::int64_t Hunt::seconds_to_shrink(std::size_t kinds) const {
     return std::min(left, std::max(left / static_cast<std::int64_t>(kinds), kLeastShrinkSeconds));
 }
 
-// --- The end.
+// --- Deciding when the hunt ends.
 
 bool Hunt::is_interrupted() {
     HuntResult& result = findings_.result();

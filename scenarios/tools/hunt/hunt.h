@@ -17,12 +17,13 @@
 
 namespace assize::scenarios {
 
-/// The source of the plans of a hunt. Both functions are pure.
+/// Provides the plan for each seed of a hunt. The result of each function depends only on the seed.
 struct PlanSource {
     std::function<Plan(std::uint64_t seed)> plan;
     /// Returns the command that repeats the run of a seed.
     std::function<std::string(std::uint64_t seed)> reproduce;
-    /// Returns the scenario file that a seed uses, or an empty string if it uses no file.
+    /// Returns the path of the scenario file from which a seed's plan is made. Returns an empty
+    /// string if the plan does not come from a file.
     std::function<std::string(std::uint64_t seed)> file;
 };
 
@@ -38,17 +39,19 @@ struct HuntLimits {
 
 struct HuntOptions {
     PlanSource source;
-    std::string command = {};  // See HuntPart.
-    std::uint64_t seed = 1;    // The seed of the first run. Later runs use consecutive seeds.
+    /// The command line of the whole hunt, without its limits, such as "assize hunt --seed 0x2a".
+    std::string command = {};
+    std::uint64_t seed = 1;  // The seed of the first run. Later runs use consecutive seeds.
     Shard shard = {};
     HuntLimits limits = {};
     int workers = 1;
     Ranks* ranks = nullptr;  // Other processes that also run seeds. See assist_hunt().
     AttemptLimits of_run = {};
     int wall_seconds_of_run = 60;
-    /// The shard with index 0 runs these plans before any new seeds.
+    /// The saved plans of earlier failures. The first shard runs these plans before any new seeds.
     std::vector<CorpusEntry> corpus = {};
-    /// The failures that are known but not understood. Maps each signature to the name of its plan.
+    /// Failures that were seen before, but whose cause is still unknown. Maps the signature of each
+    /// failure to the name of its plan in the scenario library.
     std::map<std::string, std::string> open_plans = {};
     std::string keep_in = {};  // The corpus folder for new failures.
     std::string git = {};      // The git revision that is recorded in new corpus files.
@@ -67,7 +70,8 @@ struct HuntOptions {
 /// first, the hunt reports a "determinism" failure.
 HuntResult hunt(const HuntOptions& options);
 
-/// Runs seeds on behalf of the hunt() in MPI rank 0. Returns false if rank 0 stopped responding.
+/// Helps a hunt that runs under MPI. This process runs seeds for the main process (MPI rank 0),
+/// which calls hunt(). Returns false if rank 0 stopped responding.
 /// Requires: `options.ranks` is set, and the source of plans is the same as in rank 0.
 bool assist_hunt(const HuntOptions& options);
 

@@ -157,8 +157,9 @@ void add_story(FailureKind& kind, const std::filesystem::path& folder) {
     reports::Story story = reports::make_story(run->summary, run->log);
     const checkers::PropertyVerdict* about = story.headline.about;
     if (!about || about->name != kind.failure.property) {
-        // The story is about something other than this failure. Do not use the story if it is about
-        // a different known cause, because the hunt accepts that cause.
+        // The run's explanation (`story`) is not about the failure that the hunt found. Discard the
+        // explanation if it describes a different known cause, because the hunt does not count that
+        // cause as a failure.
         if (about && about->caveat && about->caveat->id != kind.failure.caveat) return;
         if (story.headline.tone == reports::Tone::kGood) return;
         if (!story.headline.limit) story.reasons.push_back(sentence_about(kind.failure));
@@ -168,8 +169,8 @@ void add_story(FailureKind& kind, const std::filesystem::path& folder) {
     kind.story_folder = folder.string();
 }
 
-/// Adds an explanation to each failure that has a recorded session or a small plan. Only a small
-/// plan is cheap enough to run again.
+/// Adds an explanation to each failure. The explanation comes from the failure's saved run folder.
+/// If there is no such folder, the plan is run again, but only if it is small enough to be cheap.
 void add_stories(HuntResult& result, const std::filesystem::path& folder) {
     const Stopwatch stopwatch;
     for (std::size_t i = 0; i < result.kinds.size(); ++i) {
@@ -212,8 +213,8 @@ ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const Hunt
 
 constexpr const char* kHuntNotEnded = "the hunt has not ended";
 
-/// Prints the first seed before anything can go wrong. This goes to standard error, because
-/// standard output must start with the result.
+/// Prints the first seed at the start of the hunt, so that the user has it even if the hunt
+/// crashes. The line goes to standard error, because standard output must start with the result.
 void print_head(const HuntSettings& settings, const HuntOptions& options,
                 const CommonOptions& common) {
     if (common.quiet) return;
@@ -360,8 +361,8 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     if (!options) return print_error(options.error());
     options->ranks = ranks.get();
     if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
-    // Survive the SIGTERM from mpirun. If this rank exited, mpirun would kill rank 0 before rank 0
-    // has written its report.
+    // Catch the SIGTERM that mpirun sends, so that this process keeps running. If this process
+    // exited, mpirun would kill the main process (rank 0) before it has written its report.
     const InterruptGuard interrupt_guard;
     if (assist_hunt(*options)) return ExitCode::kHeld;
     return print_error(ExitCode::kInternal, "rank 0 does not respond");

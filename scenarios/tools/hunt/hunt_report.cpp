@@ -31,7 +31,8 @@ using reports::grouped;
 using reports::Tone;
 
 constexpr std::size_t kAnnotations = 9;
-/// A longer list of caveats or unexplained runs is moved to the details of the report.
+/// The maximum length of a list of known causes or unexplained runs in the main part of the report.
+/// A longer list is moved to the details.
 constexpr std::size_t kCausesShown = 3;
 
 /// Describes a failure with a phrase that can follow "14 runs", such as "duplicated records".
@@ -294,7 +295,9 @@ private:
         add_example_run(kLossExample);
     }
 
-    /// Starts a section. If the list is long, the section only says where to find it.
+    /// Starts a report section for a list with `size` entries. A list with more than kCausesShown
+    /// entries goes into the details of the report, and the section itself has only the
+    /// introduction.
     void start_list(const std::string& heading, std::size_t size, const std::string& introduction) {
         if (size == 0) return;
         document_.heading(heading);

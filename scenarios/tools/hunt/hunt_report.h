@@ -34,7 +34,8 @@ std::vector<Probe> missing_probes(const HuntResult& result);
 std::string hunt_progress(const HuntResult& result);
 
 /// Returns the workflow commands that show failures as annotations in GitHub Actions. GitHub shows
-/// only ten annotations for each step, so the last annotation counts the remaining failures.
+/// only ten annotations for each step. If there are more than nine kinds of failure, the tenth
+/// annotation therefore says how many kinds were left out.
 std::string github_annotations(const HuntResult& result);
 
 }  // namespace assize::scenarios

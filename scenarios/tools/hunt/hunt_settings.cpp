@@ -47,7 +47,7 @@ std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed
         const auto has_key = [&](const std::string& own) { return own.starts_with(key); };
         if (std::ranges::none_of(file.settings, has_key)) settings.push_back(std::move(drawn));
     }
-    // Some random combinations are invalid. In that case, use only the user's settings.
+    // If the random values make the scenario invalid, drop them and use only the user's settings.
     if (!read_scenario(file.text, file.path, settings, file.broker_file)) settings = file.settings;
     settings.emplace_back("hunt.in_runs=true");
     return settings;
@@ -98,8 +98,8 @@ PlanSource swarm_source(const PlanChoice& swarm) {
             .file = [](std::uint64_t) { return std::string(); }};
 }
 
-/// Returns a source of plans that uses the given files, or the swarm if `paths` is empty. `choice`
-/// applies to every file. The seed of a run also selects its file.
+/// Returns a source of plans that uses the given files. The seed of a run selects one of the files,
+/// and `choice` applies to every file. If `paths` is empty, the plans use random clusters.
 sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& paths,
                                                const PlanChoice& choice) {
     if (paths.empty()) {
@@ -131,7 +131,8 @@ sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& p
 
 /// Returns a source of plans for the sessions of an application. Every plan has `app`. If `paths`
 /// is empty, the plans use the default cluster of `assize serve`.
-/// Fails: the error is kUsage if there are several paths, or if the path is the swarm.
+/// Fails: the error is kUsage if there are several paths, or if the path asks for random clusters
+/// (kSwarmPath).
 sim::Result<PlanSource, LoadError> application_source(const std::vector<std::string>& paths,
                                                       const PlanChoice& choice) {
     const std::string path = paths.empty() ? "" : paths.front();
@@ -147,7 +148,9 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
     };
     const Plan first = TRY(load(1));
     const auto plan_for = [load, first](std::uint64_t seed) {
-        Plan plan = load(seed).value_or(first);  // The file may have been deleted.
+        // Fall back to the plan that was loaded first, in case the file was deleted during the
+        // hunt.
+        Plan plan = load(seed).value_or(first);
         plan.seed = seed;
         if (plan.app) return plan;
         // The application replaces the simulated clients, as in `assize serve`.
@@ -180,7 +183,8 @@ std::string revision_here() {
 std::uint64_t seed_of_revision(const std::string& revision) {
     sim::RunningHash hash;
     hash.add(std::string_view(revision));
-    return hash.value() >> 24U;  // Keep ten hex digits.
+    // Shorten the 64-bit hash to 40 bits, so that the seed has at most ten hex digits.
+    return hash.value() >> 24U;
 }
 
 /// Parses an option into `into`. Returns an error unless the text is a number of at least `least`.
@@ -243,7 +247,8 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     if (settings.broker_config) command += " --broker-config " + for_shell(*settings.broker_config);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
     if (!settings.speed.empty()) command += " --speed " + for_shell(settings.speed);
-    // Include the budget, because it determines the durations of the faults for an application.
+    // When hunting in a real application, include --budget in the command. The budget determines
+    // the durations of the faults, so the same seed with another budget gives different plans.
     if (!settings.command.empty() && !settings.budget.empty())
         command += " --budget " + for_shell(settings.budget);
     return command + policy_options(settings.caveats, settings.strict) +
@@ -281,13 +286,15 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
     });
 }
 
-/// Reads the library's plans of failures that are known, but not understood.
+/// Reads the plans in the scenario library that reproduce failures whose cause is still unknown.
+/// Stores their names in `options.open_plans`.
 std::optional<LoadError> take_open_plans(const PlanChoice& choice, HuntOptions& options) {
     if (library_folder().empty()) return std::nullopt;
     const auto plans = read_corpus((library_folder() / kOpenSubject).string());
     if (!plans) return bad_input(plans.error());
     for (const CorpusEntry& each : *plans) {
-        // Compare the planted bugs too, because a different bug can produce the same signature.
+        // Skip a plan whose planted bug (--bug) differs from the bug of this hunt, because two
+        // different bugs can produce the same failure signature.
         if (each.plan.cluster.bug != choice.bug) continue;
         options.open_plans.emplace(each.failure.signature, std::filesystem::path(each.path).stem());
     }

@@ -35,7 +35,8 @@ struct HuntSettings {
     bool strict = false;
     bool all_probes = false;
     bool no_shrink = false;
-    /// The full program sets this to join_mpi_ranks(), because only the full program links MPI.
+    /// Connects to the other MPI processes. The command-line code sets this to join_mpi_ranks().
+    /// It is a pointer because only the full `assize` program links MPI.
     std::unique_ptr<Ranks> (*join_ranks)() = nullptr;
 
     /// Returns the folder for the results. This is `out` if it is set, and otherwise a folder for

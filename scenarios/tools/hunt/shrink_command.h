@@ -34,7 +34,8 @@ struct ShrinkCommandOptions {
     std::string property;
     int workers = number_of_cores();
     int seconds = 60;
-    /// By default, a known Kafka bug counts as a failure, as it does in `assize run`.
+    /// The options that decide whether a run fails. By default, a known Kafka bug counts as a
+    /// failure, as it does in `assize run`.
     AttemptLimits limits = {.caveats = {}};
 };
 

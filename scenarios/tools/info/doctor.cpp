@@ -22,7 +22,8 @@ namespace {
 /// A Debian package that the build requires.
 struct Package {
     std::string name;
-    std::optional<std::string> version;  // Empty if the package is not installed.
+    /// The installed version, or std::nullopt if the package is not installed.
+    std::optional<std::string> version;
 };
 
 /// Returns the packages in packages.txt, or std::nullopt if dpkg is not available.
@@ -52,8 +53,10 @@ std::optional<std::vector<Package>> inspect_packages() {
 struct DoctorReport {
     const BuildInfo& build;
     Machine machine;
-    std::string picture_error;  // Empty if all formats can be drawn.
-    /// The packages that a build requires. Not set for an installed program.
+    /// The error from drawing a test picture, or an empty string if all picture formats work.
+    std::string picture_error;
+    /// The Debian packages that are needed to build Assize. The list is empty if this program is an
+    /// installed binary. It is std::nullopt if dpkg is not available.
     std::optional<std::vector<Package>> packages;
     std::vector<std::string> missing;  // The names of the missing packages.
 };

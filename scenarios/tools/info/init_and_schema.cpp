@@ -14,7 +14,7 @@
 namespace assize::scenarios {
 namespace {
 
-/// The text of init.toml.
+/// The example scenario that `assize init` writes. The text comes from init.toml.
 constexpr const char* kFirstScenario =
 #include "scenarios/tools/info/init.toml.inc"
     ;

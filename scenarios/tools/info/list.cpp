@@ -81,7 +81,8 @@ std::string subject_of(const LibraryScenario& scenario) {
 constexpr std::string_view kFirstScenarios[] = {"leader_crash", "acks_one_loses", "rolling_restart",
                                                 "auto_commit_repeats", "exactly_once_pipeline"};
 
-/// The folders of the library with their descriptions, the most common subjects first.
+/// The folders of the scenario library, each with a description. The most common subjects come
+/// first.
 constexpr std::pair<const char*, const char*> kScenarioGroups[] = {
     {"replication", "Crashes, restarts and network partitions of brokers"},
     {"producer", "How acks, retries and idempotence lose, duplicate or reorder records"},
@@ -192,7 +193,7 @@ Json delays_json() {
     return all;
 }
 
-// --- Planted bugs: historical bugs that can be enabled.
+// --- Planted bugs, which --bug switches on in the simulated cluster.
 
 Json bugs_json() {
     Json all = Json::array();
@@ -259,7 +260,8 @@ struct ListKind {
 };
 
 const ListKind kLists[] = {
-    {"scenarios", scenarios_json, ""},  // See scenarios_document().
+    // This list needs no introduction here, because scenarios_document() writes its whole text.
+    {"scenarios", scenarios_json, ""},
     {"faults", faults_json,
      "These faults and operator actions can happen in a scenario. Write one in a [[fault]] table, "
      "with `at` for its start and `for` for its duration. \"The end\" is the end of that "

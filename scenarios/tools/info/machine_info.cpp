@@ -9,7 +9,8 @@ namespace assize::scenarios {
 
 namespace {
 
-// Returns the "model name" from /proc/cpuinfo. This line exists only on x86.
+// Returns the "model name" from /proc/cpuinfo. Returns "unknown" if that line is missing, as it is
+// on processors other than x86.
 std::string processor_name() {
     std::ifstream file("/proc/cpuinfo");
     for (std::string line; std::getline(file, line);) {

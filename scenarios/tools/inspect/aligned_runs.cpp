@@ -10,8 +10,9 @@ bool is_same(const DescribedEvent& one, const DescribedEvent& other) {
     return one.who == other.who && one.what == other.what;
 }
 
-/// The table of the longest-common-subsequence algorithm. lengths[i][j] is the result for the two
-/// lists of events that start at one[i] and at other[j].
+/// The table of the longest-common-subsequence algorithm. lengths[i][j] is the length of the
+/// longest common subsequence of the events from one[i] onwards and the events from other[j]
+/// onwards.
 using Lengths = std::vector<std::vector<std::size_t>>;
 
 Lengths lengths_of(const std::vector<DescribedEvent>& one,

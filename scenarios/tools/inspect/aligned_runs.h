@@ -20,7 +20,8 @@ struct DescribedEvent {
 struct AlignedRow {
     std::optional<DescribedEvent> one = std::nullopt;
     std::optional<DescribedEvent> other = std::nullopt;
-    /// Requires: the row has an event.
+    /// Returns the event of this row, from whichever run has it.
+    /// Requires: `one` or `other` is set.
     const DescribedEvent& event() const { return one ? *one : *other; }
 };
 

@@ -35,8 +35,8 @@ bool breaks(const checkers::Verdict& verdict, const std::string& property) {
 }
 
 /// Returns the passing run that is most similar to a failed run. The passing run uses the same plan
-/// with one fault removed. The faults are tried from last to first, because both runs are identical
-/// until the removed fault starts.
+/// with one fault removed. Both runs are identical until the removed fault starts, so removing a
+/// later fault gives a more similar run. The faults are therefore tried from last to first.
 /// Fails: the error is kUsage if the run did not fail, or if it still fails no matter which single
 /// fault is removed.
 sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& failed,
@@ -62,11 +62,12 @@ sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& faile
                               failed.path, faults.size())));
 }
 
-/// The first difference between two runs, and the events of both runs about the same subjects.
+/// The comparison of two runs: where they first differ, and the relevant events of both runs.
 struct RunComparison {
-    /// The number of events before the first difference. Empty if the runs are identical.
+    /// The number of events before the first difference, or std::nullopt if the runs are identical.
     std::optional<std::size_t> first_difference;
-    /// The subjects to compare. If empty, the faults and their effects are compared.
+    /// The things whose events are compared, such as the records of a partition. If this list is
+    /// empty, the faults and their effects are compared.
     std::vector<checkers::SubjectRange> subjects = {};
     /// The events of both timelines. They start a few events before the first difference.
     std::vector<AlignedRow> rows = {};
@@ -95,7 +96,7 @@ public:
           from_(place_after(run.log, *comparison.first_difference).value_or(run.log.size())) {
         const reports::TimelineOptions options{.subjects = comparison.subjects,
                                                .rows_most = rows_most};
-        std::size_t rows = 0;  // Counts the rows, starting at the first difference.
+        std::size_t rows = 0;  // The number of rows from the first difference onwards.
         for (const auto& page : reports::make_timelines(run.log, run.summary.verdict, options)) {
             for (const auto& row : page.rows) {
                 const auto index = run.log.find(row.event);
@@ -109,9 +110,9 @@ public:
         }
     }
 
-    /// The other run's timeline may show events that this run's timeline omits. If these events
-    /// also occurred in this run, adds them. Otherwise the comparison would wrongly suggest that
-    /// they occurred only in the other run.
+    /// Adds the events that occurred in both runs, but that only the other run's timeline shows.
+    /// Without these events, the comparison would wrongly suggest that they occurred only in the
+    /// other run.
     void complete(const ShownRun& other, const std::set<std::size_t>& shown_there) {
         std::map<Words, int> missing;
         std::set<std::string_view> kinds;
@@ -206,7 +207,7 @@ reports::Document::Row row_of_run(const char* which, const ExaminedRun& run) {
 std::string subjects_in_words(const std::vector<checkers::SubjectRange>& subjects) {
     std::string words;
     for (const checkers::SubjectRange& each : subjects) {
-        // Skip leader epochs, because the records of their partition are listed as well.
+        // Do not name a leader epoch, because the text already names records of the same partition.
         if (each.kind == "leader_epoch") continue;
         if (!words.empty()) words += ", ";
         words += each.name;
@@ -216,7 +217,8 @@ std::string subjects_in_words(const std::vector<checkers::SubjectRange>& subject
     return words.empty() ? "the cluster" : words;
 }
 
-/// Returns the event that follows the first `events` of a run.
+/// Returns a table row that describes event number `events` + 1 of the run. If there is no such
+/// event, the row says that the run has ended.
 reports::Document::Row row_after(const char* which, const ExaminedRun& run, std::size_t events) {
     const auto place = place_after(run.log, events);
     if (!place) return {which, "The run has ended."};

@@ -96,7 +96,8 @@ void assume_nodes(Deployment& deployment) {
                         given > 0 ? "the settings of the first broker" : "Kafka's defaults"));
     }
     if (deployment.zookeepers > 0 || !controllers_in(deployment).empty()) return;
-    // KRaft became ready for production in 3.3.
+    // Assume KRaft for Kafka 3.3 and later, because KRaft became ready for production in 3.3.
+    // Assume ZooKeeper for older releases.
     const bool is_kraft = deployment.version.value_or(KafkaVersion{}) >= KafkaVersion{3, 3};
     if (is_kraft) grow_to(deployment, kController, 3);
     deployment.zookeepers = is_kraft ? 0 : 3;
@@ -157,7 +158,8 @@ void assume_earlier_defaults(Deployment& deployment) {
             if (each.scope == kBroker) give(node.config);
         }
         for (Client& client : deployment.clients) {
-            // In every release, enabling idempotence also changes the defaults of acks and retries.
+            // Do not give the old defaults to an idempotent or transactional producer. In every
+            // release, enabling idempotence overrides the defaults of acks and retries.
             const auto idempotence = client.config.find("enable.idempotence");
             if (client.config.contains("transactional.id") ||
                 (idempotence != client.config.end() && idempotence->second == "true")) {

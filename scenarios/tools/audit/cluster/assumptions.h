@@ -31,8 +31,8 @@ std::vector<const Node*> controllers_in(const Deployment& deployment);
 /// settings of the first broker. New brokers are assigned to the racks round-robin.
 void grow_to(Deployment& deployment, model::config::ProcessRoles role, std::int64_t count);
 
-/// Returns the value of a key. If the key is not set, returns its default in Kafka 4.4. Returns an
-/// empty string if the value is null.
+/// Returns the value of a key in `settings`. If the key is not set, returns its default in Kafka
+/// 4.4. A null value is returned as an empty string.
 std::string value_in(const model::config::Settings& settings, model::config::Scope scope,
                      std::string_view key);
 /// Parses an integer. Returns 0 if the text is not a number.

@@ -28,8 +28,8 @@ void change_nodes(Deployment& deployment, const std::string& key, const std::str
     const std::int64_t number = whole_number_in(value);
     if ((key == Change::kBrokers || key == Change::kVoters) &&
         deployment.has_only_combined_nodes()) {
-        // A Helm chart or a node pool has a single node count for both roles. An edit of this count
-        // therefore adds combined nodes.
+        // If all nodes are both broker and controller, a Helm chart or a node pool has a single
+        // node count for both roles. Raising this count therefore adds nodes with both roles.
         grow_to(deployment, kBrokerAndController, number);
     } else if (key == Change::kBrokers) {
         grow_to(deployment, kBroker, number);
@@ -65,7 +65,7 @@ void change_topics(Deployment& deployment, const Change& change) {
     }
 }
 
-/// Returns the bit that represents an impact in KnownRemedy::harms.
+/// Bit masks for KnownRemedy::harms. Each bit stands for one impact that a fix can prevent.
 namespace prevents {
 constexpr unsigned bit_of(Harm harm) {
     return 1U << static_cast<unsigned>(harm);
@@ -99,12 +99,13 @@ struct KnownRemedy {
 
 using RemedyOf = KnownRemedy::Of;
 using RemedyIf = KnownRemedy::If;
-/// The known fixes, cheapest first: client settings, cluster settings, more hardware, and finally a
-/// sync after every write. The fixes for timeouts restore Kafka's defaults.
+/// The known fixes, cheapest first: client settings, cluster settings, more hardware, and finally
+/// an fsync after every write. The fixes for timeouts restore Kafka's defaults.
 ///
-/// An entry with prevents::kNothing is listed only because other entries require it. The sync for
-/// topics is marked prevents::kAll, although a sync does not prevent outages. The reason is that a
-/// fix for an outage may lose data unless the sync is added too.
+/// An entry with prevents::kNothing is listed only because other entries require it.
+///
+/// The fsync for topics is marked prevents::kAll, although an fsync does not prevent outages. The
+/// reason is that a fix for an outage may lose data unless the fsync is added too.
 constexpr KnownRemedy kKnownRemedies[] = {
     {prevents::kLoss | prevents::kSkips, RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
     {prevents::kDuplicates | prevents::kReordering, RemedyOf::kProducers, "enable.idempotence",
@@ -177,10 +178,12 @@ std::string present_at_client(const Client& client, std::string_view key) {
         return of == "acks" && text == "-1" ? "all" : text;
     };
     if (key == "group.instance.id") return value(key).empty() ? "null" : "";
-    // With "none", the consumer fails instead of skipping records.
+    // Propose no change for auto.offset.reset=none. With this value, the consumer already fails
+    // instead of skipping records.
     if (key == "auto.offset.reset" && value(key) == "none") return "";
     if (key.ends_with("timeout.ms") || key == "heartbeat.interval.ms") {
-        // With this protocol, the broker sets the session timeout and the heartbeat interval.
+        // With group.protocol=consumer, the broker sets the session timeout and the heartbeat
+        // interval, so propose no change to them in the client.
         if (value("group.protocol") == "consumer" && key != "request.timeout.ms") return "";
     }
     if (key == "enable.idempotence" && (value("acks") != "all" || value("retries") == "0")) {
@@ -205,7 +208,8 @@ std::string present_at_nodes(const Deployment& deployment, std::string_view key)
         std::set<std::optional<std::string>> of_voters;
         for (const Node* node : controllers) of_voters.insert(node->rack);
         const std::size_t racks = brokers_by_rack(deployment).size();
-        // With a single rack, the audit does not test the loss of a rack.
+        // Propose no additional racks for a cluster with a single rack, because the audit does not
+        // test the loss of a rack in such a cluster.
         if (racks == 1) return "";
         const bool are_placed = controllers.size() >= 3 && controllers.front()->rack;
         return std::to_string(are_placed ? std::min(racks, of_voters.size()) : racks);
@@ -272,9 +276,9 @@ void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
     if (candidate.size() == before) return;
     for (const std::string_view key : model::config::Words(remedy.needs)) {
         for (const KnownRemedy& needed : kKnownRemedies) {
-            // Internal topics can inherit a higher min.insync.replicas from the brokers, and may
-            // then need more replicas. This is the only required change that also applies to
-            // internal topics.
+            // For internal topics, skip all required changes except the replication factor.
+            // Internal topics may need more replicas, because they can inherit a higher
+            // min.insync.replicas from the brokers.
             const bool is_needless =
                 needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
             if (needed.key != key || is_needless) continue;

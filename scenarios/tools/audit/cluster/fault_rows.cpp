@@ -58,7 +58,8 @@ FaultLengths::FaultLengths(const Scenario& scenario) {
 /// the faults are random.
 class RowFaults {
 public:
-    /// kReplacement is a crash after which the container is created again.
+    /// The ways in which a node can die. kReplacement is a crash after which the node's container
+    /// is replaced by a new container.
     enum class Death : std::uint8_t { kCrash, kReplacement, kPowerLoss, kDiskLoss };
 
     RowFaults(const SmallCluster& cluster, std::uint64_t seed)
@@ -72,9 +73,9 @@ public:
         now_ = lengths_.commit + seconds(1, 5);
         const sim::Duration little = seconds(1, 4);
         const sim::Duration more = lengths_.session + seconds(2, 6);
-        // Long runs are the most expensive, so only a quarter of the seeds get a long fault. There
-        // are five kinds of victim (the node that fails). The kind of duration changes only every
-        // five seeds, so that it is tried with each kind of victim.
+        // Choose the duration of the fault. Only a quarter of the seeds get a long fault, because
+        // long runs are the most expensive. The choice changes only every five seeds, so that each
+        // duration is tried with each of the five roles that the failing node can have.
         const std::uint64_t length = seed / 5 % 4;
         away_ = length == 0 ? lengths_.down : length == 1 ? little : more;
     }
@@ -90,9 +91,11 @@ public:
         const Victim victim = any_victim();
         restart_members_of(victim);
         add(fault::DiskFull{victim.target}, away_);
-        // The fault is optional, because some nodes never write to their disk.
+        // Mark the fault as optional, which allows it to have no effect. Some nodes never write to
+        // their disk, so they do not notice that the disk is full.
         scenario_.faults.back().optional = true;
-        // A broker exits when its disk is full, and it is not restarted until the healing phase.
+        // End the faults phase together with the fault. A broker exits when its disk is full, and
+        // is not restarted until the healing phase, so it cannot recover any earlier.
         end_ = now_ + away_;
     }
     void pause() { add(fault::Pause{any_victim().target}, away_); }
@@ -167,7 +170,8 @@ private:
     Scenario scenario_;
     const FaultLengths lengths_;
     const std::uint64_t seed_;
-    /// What remains of the seed for further choices. Each call of next_of() uses up a part of it.
+    /// Starts as the seed. To choose among n alternatives, next_of(n) returns this value modulo n,
+    /// and then divides the value by n.
     std::uint64_t turn_;
     sim::Random random_;
     sim::Duration now_ = sim::Duration::zero();  // The time since the start of the faults phase.
@@ -277,8 +281,8 @@ void RowFaults::shut_down(const std::string& name, sim::Duration away) {
 void RowFaults::isolation() {
     const Victim victim = any_victim();
     // In some runs, the clients can still reach the isolated node, so an isolated leader keeps
-    // accepting records. These runs get the seeds in which the isolation lasts slightly longer than
-    // the node's session timeout.
+    // accepting records. For the seeds that are chosen here, the isolation lasts slightly longer
+    // than the node's session timeout.
     const bool has_clients = next_of(4) >= 2 && format::names_of_nodes(scenario_).size() > 1;
     fault::Cut cut{.from = {victim.target}, .to = {"nodes"}};
     if (!has_clients) cut.to.emplace_back("clients");
@@ -342,9 +346,9 @@ void RowFaults::last_replica() {
     const std::vector<TopicPlan> topics = topics_with_replicas(scenario_, 3);
     const TopicPlan& topic = topics[next_of(topics.size())];
     const std::vector<std::int32_t>& replicas = topic.assignment[0];
-    // Stop the followers with a controlled shutdown instead of a crash. With combined nodes,
-    // stopping a broker can leave the controllers without a quorum. A controlled shutdown removes
-    // the broker from the ISR before that happens.
+    // Stop the followers with a controlled shutdown instead of a crash. If the brokers are also
+    // controllers, stopping a broker can leave the controllers without a quorum. A controlled
+    // shutdown removes the broker from the ISR while the quorum still exists.
     const sim::Duration loss = now_ + 4_s * (std::ssize(replicas) - 1) + seconds(0, 2);
     for (std::size_t i = 1; i < replicas.size(); ++i) {
         shut_down(fmt::format("broker-{}", replicas[i]), loss + 1_s - now_);
@@ -355,8 +359,9 @@ void RowFaults::last_replica() {
     const Victim leader = named(fmt::format("broker-{}", replicas[0]));
     kill(leader, kDeath);
     if (scenario_.cluster.has_zookeeper() || !erases_disk(leader, kDeath)) return;
-    // KRaft may wait five minutes before it elects an empty replica. Request the election
-    // explicitly, because otherwise the run would end before the records are lost.
+    // The last replica has lost its disk. KRaft may wait five minutes before it elects this empty
+    // replica as the leader. Request the election explicitly, because otherwise the run would end
+    // before the records are lost.
     now_ = now_ + away_ + lengths_.session + 4_s;
     std::vector<TopicPlan> all = scenario_.topics;
     all.push_back(topic_of_offsets(scenario_));
@@ -395,8 +400,8 @@ void RowFaults::consumer_crash() {
             .begins = AtEvent{.when = {.event = "record_processed", .by = name}, .since = now_},
             .lasts = away_};
         if (is_slow) {
-            // With slow processing, an automatic commit can include a record that is not processed
-            // yet.
+            // Slow down the consumer before it crashes, so that an automatic commit can include a
+            // record that the consumer has not processed yet.
             add(fault::SlowProcessing{name, lengths_.commit + 3_s}, lengths_.commit + 2_s);
             crash.begins = AtTime{now_ + lengths_.commit + 2_s};
         }

@@ -10,15 +10,17 @@
 
 namespace assize::scenarios::audit {
 
-/// Returns the rows of the audit's table before any run. Only `fault`, `subject`, `description`,
-/// `frequency` and `not_applicable` are set. Every cluster gets the same faults, sorted by their
-/// frequency.
+/// Returns the rows of the audit's table, one for each kind of fault, sorted by how often the fault
+/// occurs in practice. Every cluster gets the same faults. The rows have no results yet: only
+/// `fault`, `subject`, `description`, `frequency` and `not_applicable` are set.
 std::vector<Row> rows_of(const SmallCluster& cluster);
 
-/// Returns the plan for one run of a fault. The seed determines when the fault starts and which
-/// role it hits, such as the leader. A seed therefore gives the same fault even after the settings
-/// have changed. Consecutive seeds cycle through the roles. If the fault does not apply to the
-/// cluster, the plan has no faults.
+/// Returns the plan for one run of a fault. If the fault does not apply to the cluster, the plan
+/// has no faults.
+///
+/// The seed determines when the fault starts, and the role of the node that it hits, such as the
+/// partition leader. A seed therefore gives the same fault even after the settings have changed.
+/// Consecutive seeds cycle through the roles.
 /// Requires: `fault` is the name of a row that rows_of() returns.
 Plan plan_of(const SmallCluster& cluster, std::string_view fault, std::uint64_t seed);
 

@@ -19,13 +19,13 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-// With these limits, a run costs at most a few times as much as a run with three brokers and one
-// topic.
-constexpr std::size_t kSimulatedGroupsMost = 6;  // One group for each value of kind_of_weakness().
+// Limits on the size of the simulated cluster. With these limits, a run costs at most a few times
+// as much as a run with three brokers and one topic.
+constexpr std::size_t kSimulatedGroupsMost = 6;
 constexpr std::size_t kGroupsByCleanupMost = 4;
 constexpr std::size_t kSimulatedRacksMost = 4;
 constexpr std::size_t kSimulatedVotersMost = 5;
-/// This limit applies separately to producers and to consumers.
+/// At most this many of the user's producers are simulated, and at most this many consumers.
 constexpr std::size_t kSimulatedClientsMost = 3;
 
 /// Describes when a node loses its files. The index is an ErasedBy value.
@@ -77,8 +77,9 @@ std::vector<Item> keep_each_kind(std::vector<Item>& items, std::size_t most, Kin
     return rest;
 }
 
-/// Writes the scenario file of a small cluster. The audit then parses this file. Parsing validates
-/// the file, and ensures that the audit runs exactly the scenario that it emits.
+/// Writes the scenario file for the reduced cluster that the audit simulates. The audit then parses
+/// this file. Parsing validates the file, and ensures that --emit-scenario outputs exactly the
+/// scenario that the audit runs.
 class SmallClusterWriter {
 public:
     explicit SmallClusterWriter(const Deployment& deployment)
@@ -264,7 +265,8 @@ void SmallClusterWriter::write_cluster() {
     if (*deployment_.version < KafkaVersion{4, 0}) {
         line("defaults = \"3.9\"");
     } else if (!deployment_.has_eligible_leaders()) {
-        // Source: TransactionVersion. A transaction.version above 0 requires metadata version 4.0.
+        // Below metadata version 4.0, also set transaction.version to 0, because higher values
+        // require metadata version 4.0. Source: TransactionVersion.
         const bool is_before_4 = deployment_.feature_version() < KafkaVersion{4, 0};
         line(fmt::format("features = {{ \"eligible.leader.replicas.version\" = 0{} }}",
                          is_before_4 ? ", \"transaction.version\" = 0" : ""));
@@ -442,7 +444,8 @@ void SmallClusterWriter::write_client(Client client, const std::string& topic,
     line("topics", format::Value::of(format::Array{format::Value::of(topic)}));
     line(fmt::format("commit = \"{}\"\nprocessing = \"20ms\"", is_automatic ? "auto" : "after"));
     if (take(Client::kAutoOffsetStore) == "true" && is_automatic) line("concurrent = true");
-    // Set Kafka's default explicitly, because scenario files have a different default.
+    // Unless the user set auto.offset.reset, write Kafka's default "latest" explicitly. The default
+    // in scenario files is "earliest".
     client.config.emplace("auto.offset.reset", "latest");
     config_line(client.config);
 }

@@ -26,7 +26,8 @@ struct SmallCluster {
     std::vector<std::string> without_volume = {};
     /// The topics that belong to no simulated group, least safe first.
     std::vector<std::string> topics_left_out = {};
-    /// Notes in addition to the deployment's own notes, most important first.
+    /// Notes on what was assumed or ignored in building this cluster, most important first. The
+    /// report shows them in addition to the notes in the Deployment.
     std::vector<Note> assumed = {};
     std::vector<Note> ignored = {};
     /// Says which events erase the files of the nodes in `without_volume`.

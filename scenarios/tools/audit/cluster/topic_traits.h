@@ -12,9 +12,11 @@ namespace assize::scenarios::audit {
 /// The properties of a topic that determine how a fault affects the topic.
 struct TopicTraits {
     std::string name;  // An empty name stands for any topic that is created with the defaults.
-    /// The topic in the deployment. Null if the topic is derived from the broker settings alone.
+    /// The topic's entry in Deployment::topics. Null if no input lists the topic, in which case its
+    /// traits come from the broker settings alone.
     const Topic* listed = nullptr;
-    std::int64_t wanted_replicas = 1;  // May exceed the number of brokers.
+    /// The configured replication factor. It may exceed the number of brokers.
+    std::int64_t wanted_replicas = 1;
     /// The number of replicas of one partition in each rack, in descending order. If the partitions
     /// differ, the partition with the most replicas in a single rack is used. All brokers without a
     /// rack count as one rack.
@@ -25,14 +27,16 @@ struct TopicTraits {
     model::config::Settings config = {};
 
     std::int64_t replicas() const;
-    /// Returns min.insync.replicas, but at most replicas(), as Kafka does since 3.7.
+    /// Returns the effective minimum ISR, which is the smaller of min.insync.replicas and
+    /// replicas(). Kafka has used this rule since 3.7.
     std::int64_t min_isr() const;
     bool is_internal() const;
 };
 
 /// Returns the traits of these topics:
 /// - the user's topics;
-/// - a new topic with the defaults, if the defaults are known or there is no other topic;
+/// - a future topic that is created with the brokers' defaults, if these defaults are known or the
+///   user has no topics;
 /// - __consumer_offsets;
 /// - __transaction_state, if a producer uses transactions.
 /// The result contains pointers into `deployment`.

@@ -68,7 +68,8 @@ public:
             const auto bytes = TRY(read_whole_file(value));
             return key == "ssl.keystore.location" ? identify(bytes, value) : trust(bytes, value);
         }
-        // Skip this key, because Java uses IANA's cipher names and librdkafka uses OpenSSL's names.
+        // Skip a cipher list in Java's notation. Java uses IANA's names, which start with "TLS_",
+        // but librdkafka expects OpenSSL's names.
         if (key == "ssl.cipher.suites" && value.starts_with("TLS_")) return {};
         const bool is_for_login = key == "security.protocol" || key == "client.id" ||
                                   key.find("ssl.") != key.npos || key.find("sasl.") != key.npos;
@@ -125,7 +126,8 @@ private:
     model::config::Settings values_;
 };
 
-// The connection timeout and the timeout for one response add up to less than ten seconds.
+// read_cluster() must fail within ten seconds, so the connection timeout and the timeout for one
+// response add up to less than ten seconds.
 constexpr std::int64_t kConnectTimeoutMs = 5000;
 constexpr int kAnswerTimeoutMs = 4000;
 constexpr int kProbeTimeoutMs = 500;

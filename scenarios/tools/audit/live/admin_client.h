@@ -18,7 +18,8 @@ struct DescribedConfig {
     std::string name;
     /// The settings that are set explicitly. For a broker, they include cluster-wide settings.
     model::config::Settings own = {};
-    model::config::Settings all = {};  // All settings, including the defaults. Empty for a topic.
+    /// All settings of a broker, including the defaults. For a topic, this map is empty.
+    model::config::Settings all = {};
 };
 
 /// A read-only client for a real cluster. It prints nothing. Its errors are sentences that include

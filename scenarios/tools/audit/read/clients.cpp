@@ -97,7 +97,8 @@ bool is_client_file(const InputFile& file) {
     const KeyCounts counts = count_client_keys(file);
     if (counts.of_frameworks > 0 || (counts.of_brokers > 0 && !counts.has_bootstrap)) return false;
     return counts.of_clients > 0 && counts.of_clients >= counts.of_brokers &&
-           // This condition rejects ordinary text, in which very few lines look like client keys.
+           // Require client keys to be at least a tenth of all keys. Otherwise ordinary text could
+           // be mistaken for a client file.
            counts.of_clients * 10 >= std::ssize(file.properties);
 }
 
@@ -222,8 +223,9 @@ void add_defaults_of_librdkafka(Client& client) {
         config.emplace(Client::kAutoOffsetStore, "true");
         return;
     }
-    // librdkafka shortens the request timeout to the remaining delivery time of the records. Do the
-    // same here, because the Java client would reject a longer request timeout.
+    // librdkafka shortens the request timeout to the remaining delivery time of the records.
+    // Imitate this by lowering request.timeout.ms to delivery.timeout.ms minus linger.ms. The
+    // simulated client follows the Java client, which would reject a longer request timeout.
     const auto number = [&](const char* key) {
         return config.contains(key) ? model::config::read_number(config[key]) : std::nullopt;
     };

@@ -43,13 +43,15 @@ const ContainerImage kZooKeeperImages[] = {
     {":", "", "", "/data,/datalog"},
 };
 
-/// Bitnami's image accepts these variables even without CFG_ in their names.
+/// Bitnami's image normally takes settings from variables named KAFKA_CFG_*. It also accepts the
+/// variables that match these words without the "CFG_".
 constexpr std::string_view kBitnamiAliases =
     "LISTENER _ID PROCESS_ROLES QUORUM_VOTERS REPLICATION_FACTOR MIN_ISR LOG_DIRS "
     "LOG_FLUSH_INTERVAL "
     "LOG_RETENTION LOG_SEGMENT_BYTES MESSAGE_MAX_BYTES NUM_PARTITIONS _THREADS SOCKET_ SSL_ "
     "ZOOKEEPER_CONNECT DELETE_TOPIC_ENABLE AUTO_CREATE_TOPICS_ENABLE";
-/// A variable whose name contains one of these words configures the container or the JVM.
+/// A variable whose name contains one of these words is not a Kafka setting. Such a variable
+/// configures the container or the JVM.
 constexpr std::string_view kOtherVariables =
     "_OPTS JMX LOG4J TOPICS_SEPARATOR KAFKA_VERSION KAFKA_HOME CLUSTER_ID ENABLE_KRAFT";
 
@@ -63,7 +65,8 @@ std::optional<KafkaVersion> release_of_image(const std::string& image) {
     std::string tag = colon == image.npos ? "latest" : image.substr(colon + 1);
     if (const auto at = tag.find("kafka-"); at != tag.npos) tag.erase(0, at + 6);
     if (has_any_part(image, "wurstmeister/")) {
-        // The tag starts with the Scala version. This image was last published for Kafka 2.8.
+        // A wurstmeister tag such as "2.13-2.8.1" starts with the Scala version, so skip that part.
+        // If the tag names no release, assume Kafka 2.8, the last release of this image.
         return version_at(tag.substr(tag.starts_with("2.1") ? tag.find('-') + 1 : 0))
             .value_or(KafkaVersion{2, 8});
     }
@@ -151,7 +154,8 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
     if (image.logs == image.volume) mounts.emplace(image.volume, "");
     std::string logs = node["log.dirs"].empty() ? node["log.dir"] : node["log.dirs"];
     if (logs.empty()) logs = image.logs;
-    // Without a fixed hostname, each new container gets a new hostname and thus a new log folder.
+    // If the log path contains $HOSTNAME and the service has no fixed hostname, each new container
+    // uses a new log folder. The node then loses its data even if the folder is on a volume.
     const bool is_renamed = has_any_part(logs, "$HOSTNAME") && !service["hostname"];
     const bool is_manual = node.section.for_other_keys->edit.kind == Edit::Kind::kManual;
     for (const std::string key : {"log.dirs", "metadata.log.dir"}) {
@@ -161,8 +165,9 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
             node.has_volume = false;
             if (is_manual || ((folder + "/").starts_with(image.volume + "/") && !is_renamed))
                 continue;
-            // The fix must also move the data to `image.volume`. The container's user cannot write
-            // to a volume that is mounted at any other folder.
+            // Adding a volume is not enough, so the fix also moves the log folder to
+            // `image.volume`. The container's user cannot write to a volume that is mounted at any
+            // other folder.
             const std::string moved = image.volume + (key == "log.dirs" ? "" : "/metadata");
             const auto own = node.section.places.find(key);
             Place place = own == node.section.places.end()
@@ -295,7 +300,8 @@ Configuration read_broker_service(const ComposeService& service, const Container
     put_service_variables(service, image, node, reading);
     if (has_any_part(command, "--override")) put_overrides(service, command, node, reading);
     if (node.settings.size() == defaults && image.names == "apache/kafka") {
-        // As soon as any variable is set, this image ignores its whole default server.properties.
+        // No setting is given, so the apache/kafka image uses its default server.properties. Any
+        // fix must be manual, because setting one variable makes the image ignore that whole file.
         node.put_defaults(kSampleSettings);
         node.section.for_other_keys = manual_place(
             "Configure the node fully by variables, with KAFKA_{KEY}={value}", node.path);
@@ -445,7 +451,8 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
 bool is_compose(const InputFile& file) {
     if (file.documents.size() != 1) return false;
     const Yaml& root = file.documents[0];
-    // If the configuration is split into several files, one file may define only the networks.
+    // Also accept a file that has networks but no services, because a Compose configuration can be
+    // split into several files.
     return !root["image"] &&
            (root["services"].kind == Yaml::Kind::kMap || (root["networks"] && root["version"]));
 }

@@ -19,7 +19,7 @@ std::vector<ComposeService::Variable> variables_in(const InputFile& file) {
     for (int number = 0; const std::string& line : file.lines) {
         ++number;
         const std::size_t equals = line.find('=');
-        // The first word can be "export".
+        // The name is the last word before the "=", because the line can start with "export".
         const auto words = parts_of(line.substr(0, equals), ' ');
         if (equals == line.npos || words.empty() || words[0][0] == '#') continue;
         const std::string_view value = model::config::trimmed({line.data() + equals + 1});

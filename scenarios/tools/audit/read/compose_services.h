@@ -28,7 +28,8 @@ struct ComposeService {
     };
 
     std::string name;
-    /// The definitions of the service. A later part overrides an earlier part.
+    /// All definitions of this service, from `extends` and from override files. A later definition
+    /// overrides an earlier definition.
     std::vector<Part> parts;
     std::map<std::string, std::string> variables;  // The variables from the .env file.
     std::set<std::string> volumes_in_memory;       // Named volumes of the type tmpfs or ramfs.

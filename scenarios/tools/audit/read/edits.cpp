@@ -76,7 +76,8 @@ std::string instruction_for(const Change& change, const Deployment& deployment,
                               : fmt::format("for t in {}; do {} \"$t\"; done", names, command);
 }
 
-/// Replaces the placeholders of a Place, except for the value.
+/// Fills in the placeholders of an edit template, such as {key} and {KEY} (see Place). Leaves the
+/// placeholder {value} unchanged.
 std::string with_key(std::string_view text, const Change& change, std::span<const Change> all) {
     std::string result;
     for (std::size_t end; (end = text.find('}')) != text.npos; text.remove_prefix(end + 1)) {
@@ -99,9 +100,11 @@ std::string with_key(std::string_view text, const Change& change, std::span<cons
     return result.append(text);
 }
 
-/// EditKey identifies an edit whose value is not filled in yet. Its sort order is the order of the
-/// result of edits_of(). PendingEdits stores two things for each edit: the value to fill in, and
-/// Place::replaced.
+/// EditKey identifies an edit whose value is not filled in yet. edits_of() returns the edits in the
+/// sort order of their keys.
+///
+/// PendingEdits maps each such edit to the value to fill in, and to the hash of the lines that the
+/// edit replaces (Place::replaced).
 using EditKey = std::tuple<bool, std::string, int, Edit::Kind, int, std::string>;
 using PendingEdits = std::map<EditKey, std::pair<std::string, std::optional<std::size_t>>>;
 
@@ -115,7 +118,8 @@ void add_pending(const Place& place, const Change& change, std::span<const Chang
         value = change.proposed;
         return;
     }
-    // Combined nodes have a single count for brokers and voters, so use the larger number.
+    // If the nodes are both brokers and controllers, the broker count and the voter count edit the
+    // same number in the file. Keep the larger of the two counts.
     const auto number = [](const std::string& text) {
         return model::config::read_number(text).value_or(0);
     };

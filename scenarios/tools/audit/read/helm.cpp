@@ -58,7 +58,8 @@ public:
         read_.emplace(path);
         std::vector<Found> found;
         for (const InputFile& file : files_) {
-            // A chart that depends on Bitnami's chart nests the values under the key "kafka".
+            // Look under the key "kafka" if the file belongs to a parent chart, which includes
+            // Bitnami's chart as a dependency.
             const Yaml& top = file.documents[0];
             const bool is_own = top["image"] || (top["kraft"] && !top["kafka"]["kraft"]);
             const Yaml& root = top["kafka"].children.empty() || is_own ? top : top["kafka"];
@@ -126,7 +127,8 @@ bool is_helm_values(const InputFile& file) {
     const ChartValues values({&file, 1});
     const Yaml& image = values["image"].node;
     if (const std::string name = "/" + image["repository"].text; image["repository"]) {
-        // The chart runs only Bitnami's image, which may have been copied to another repository.
+        // Bitnami's chart runs only Bitnami's image, but the image may be in another repository. So
+        // accept any image named "kafka", unless it is from another known publisher.
         return name.ends_with("/kafka") && !has_any_part(name, "/apache/ /wurstmeister/ /strimzi/");
     }
     if (!image.text.empty()) return false;
@@ -197,7 +199,8 @@ std::vector<Configuration> read_old_chart(const ChartValues& values, Reading& re
         pool.put_defaults("process.roles=broker,controller");
         pool.section.places.emplace(Change::kVoters, values.place("replicaCount"));
     }
-    // The value `config` is a complete server.properties, which replaces all other settings.
+    // If the Helm value `config` is set, it holds a complete server.properties. The chart then
+    // ignores its other values for Kafka settings.
     if (const auto [file, root, config] = values["config"]; !config.text.empty()) {
         pool.put_all(file, config, reading);
         pool.section.for_other_keys = values.place("config", "|", "{key}={value}");

@@ -67,8 +67,9 @@ void infer_release(const Configuration& node, Reading& reading) {
     for (const auto& [key, setting] : node.settings) {
         std::optional<KafkaVersion> version;
         if (key == "inter.broker.protocol.version") version = version_at(node[key]);
-        // If inter.broker.protocol.version names an older release, the cluster is missing the
-        // protections of later releases. Kafka 4 ignores this setting.
+        // If inter.broker.protocol.version names an older release, the cluster has only the
+        // features of that release, so record the release. Skip this for Kafka 4, which ignores the
+        // setting.
         if (version && version < deployment.feature_version() && deployment.version &&
             deployment.version->major < 4) {
             deployment.metadata_version = version;
@@ -162,8 +163,8 @@ void add_quorum(const std::vector<Configuration>& configurations, Reading& readi
 
 void Configuration::put(Written setting, std::optional<Place> place) {
     section.places.erase(setting.key);
-    // Store places only for known keys. An unknown key may be part of a secret that was wrapped
-    // onto a new line.
+    // Remember the position in the file only for a known Kafka key. An unknown key must not be
+    // stored in the section, because it may be part of a secret that was wrapped onto a new line.
     if (place && model::config::find_key(section.scope, setting.key)) {
         section.places.emplace(setting.key, std::move(*place));
     }

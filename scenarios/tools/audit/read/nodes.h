@@ -30,7 +30,7 @@ struct Configuration {
     void put_defaults(std::string_view defaults);
     /// Sets all entries of a YAML map, or all properties in a YAML text.
     void put_all(const InputFile& file, const Yaml& node, Reading& reading);
-    /// Sets all properties of a file.
+    /// Stores all settings from a properties file.
     void put_all(const InputFile& file);
     /// Returns the value of a key, or an empty string if the key is not set.
     std::string operator[](std::string_view key) const;

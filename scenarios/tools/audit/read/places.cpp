@@ -132,8 +132,8 @@ Place place_in(const InputFile& file, const Yaml& from, const std::vector<std::s
         const std::string blanks(skip_blanks(line_at(file, last)), ' ');
         return {{Edit::Kind::kInsert, blanks + value, file.path, last}};
     }
-    // A YAML merge key (<<) copies children from another map. Insert after the last child that is
-    // not such a copy. If all children are copies, insert into the map that they were copied from.
+    // Insert after the last child that is written in this map, and not inherited through a YAML
+    // merge key (<<). If all children are inherited, insert into the map that they come from.
     const auto own = std::ranges::find_if(node->children, &Yaml::is_merged);
     const Yaml* sibling = node->children.empty()          ? nullptr
                           : own == node->children.begin() ? &node->children.back()

@@ -17,8 +17,8 @@ namespace assize::scenarios::audit {
 namespace {
 
 /// The readers of all formats. The first reader in this list that recognizes a file determines the
-/// file's format. The files are then read by the readers in kClusterReaders, and afterwards by the
-/// other readers in the order of this list.
+/// file's format. Once all formats are known, the readers in kClusterReaders read their files
+/// first. The other readers follow in the order of this list.
 const std::array kReaders = {
     &kComposeReader,           &kStrimziReader,    &kSpringBootReader, &kHelmReader,
     &kTopicDescriptionsReader, &kLibrdkafkaReader, &kJavaClientReader, &kServerPropertiesReader,
@@ -82,7 +82,8 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
         std::erase_if(parsed.file.documents,
                       [](const Yaml& each) { return each.kind != Yaml::Kind::kMap; });
     }
-    // Almost any text parses as properties. Do not treat invalid or nested YAML as properties.
+    // Do not parse the file as properties if it is nested YAML, or YAML with a syntax error. The
+    // properties parser would accept almost any text.
     const bool is_nested = std::ranges::any_of(parsed.file.documents, [](const Yaml& document) {
         return std::ranges::any_of(document.children,
                                    [](const Yaml& each) { return !each.children.empty(); });
@@ -199,7 +200,8 @@ sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText>
             continue;
         }
         for (const Yaml& each : parsed->file.documents) note_repeated_keys(path, each, reading);
-        // Do not warn about Spring Boot files, because their documents repeat keys on purpose.
+        // Warn about repeated keys in properties files. Skip Spring Boot files, because such a file
+        // can contain several documents that set the same key on purpose.
         if (*reader != &kSpringBootReader && !parsed->file.properties.empty() &&
             parsed->file.documents.empty()) {
             for (const int line : overridden_lines(text)) reading.ignore_overridden(path, line);

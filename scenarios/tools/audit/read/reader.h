@@ -18,8 +18,9 @@ namespace assize::scenarios::audit {
 struct InputFile {
     std::string path;
     std::vector<std::string> lines = {};  // The lines, without line endings.
-    std::vector<Yaml> documents = {};     // Empty unless the file is YAML that contains maps.
-    /// Empty unless the file is a valid properties file.
+    /// The YAML documents whose root is a map. The list is empty if the file is not YAML.
+    std::vector<Yaml> documents = {};
+    /// The file's properties. The list is empty if the file is not a valid properties file.
     std::vector<BrokerFile::Property> properties = {};
     std::size_t source = 0;  // Index in Deployment::sources.
 };
@@ -96,7 +97,8 @@ std::optional<InputFile> read_beside(const InputFile& from, const std::string& n
 bool decides_loss(std::string_view key);
 
 /// Returns true if the text mentions the replication factor, the minimum ISR or unclean elections.
-/// All usual spellings match, except command-line options.
+/// Case, dots and underscores are ignored. Spellings with hyphens, such as --replication-factor, do
+/// not match.
 bool names_replication(std::string_view text);
 
 inline constexpr std::string_view kVariableLetters =

@@ -24,16 +24,17 @@ bool is_server_properties(const InputFile& file) {
            has("offsets.topic.replication.factor") || has("controller.quorum.voters");
 }
 
-/// Adds copies of the first broker until there are enough brokers for the replication factors.
+/// Adds brokers until there are enough for the configured replication factors. Each new broker gets
+/// the settings of the first broker.
 void infer_brokers(const std::string& path, std::ptrdiff_t files, Reading& reading) {
     std::vector<Node>& nodes = reading.deployment.nodes;
     Node added = *std::ranges::find_if(nodes, &Node::is_broker);
     added.roles = ProcessRoles::kBroker;
     const auto voters =
         reading.deployment.zookeepers + std::ranges::count_if(nodes, &Node::is_controller);
-    // Assume three brokers in two cases. First, the offsets topic has its default replication
-    // factor, which requires three brokers. Second, the only file lists several voters, and nobody
-    // runs several voters for a single broker.
+    // Assume at least three brokers if the offsets topic has its default replication factor of 3.
+    // Also assume three brokers if there is only one file and it lists several voters, because a
+    // cluster with several voters is unlikely to have a single broker.
     const bool has_default = !added.config.contains("offsets.topic.replication.factor");
     std::int64_t wanted = has_default || (files == 1 && voters > 1) ? 3 : 1;
     for (const auto& [key, value] : added.config) {

@@ -67,7 +67,7 @@ std::string joined_name(const std::string& parent, std::string name) {
 struct SpringDocument {
     const InputFile* file;
     std::vector<ClientSetting> settings = {};
-    /// The YAML maps by their relaxed_name(). Empty for a properties file.
+    /// The YAML maps of the document, keyed by their relaxed_name(). A properties file has no maps.
     std::map<std::string, const Yaml*> maps = {};
     int last_line = 0;  // The document's last line. Used only for a properties file.
 
@@ -250,9 +250,10 @@ private:
         return parts_of(profile_in_name(*document.file), ',');
     }
 
-    // Returns the active profiles. Normally these are the profiles that the configuration
-    // activates. However, the user may pass files of profiles, such as application-prod.yml. If the
-    // configuration activates none of those profiles, they are returned instead.
+    // Returns the active Spring profiles, which are normally the profiles that the configuration
+    // activates. There is one exception. The user may pass profile files, such as
+    // application-prod.yml. If the configuration activates none of these files' profiles, this
+    // function returns the files' profiles.
     std::set<std::string> active_profiles(const std::vector<const InputFile*>& files) const {
         std::set<std::string> active, named;
         for (const SpringDocument& document : documents_) {
@@ -327,7 +328,8 @@ private:
                 std::string& key = each.written.key;
                 if (!relaxed_name(key).starts_with(prefix)) continue;
                 for (int level = 0; level < depth; ++level) key.erase(0, key.find('.') + 1);
-                // Keys that begin with "spring." are for Spring's serializers.
+                // Skip keys that begin with "spring.", because they configure Spring's serializers
+                // and not the Kafka client.
                 if (!key.starts_with("spring.")) found.push_back(std::move(each));
             }
         }
@@ -362,7 +364,8 @@ private:
         Section section{.scope = scope,
                         .for_other_keys = last.place_for(prefix + "properties.{key}")};
         for (const auto& [name, key] : kSpringProperties) {
-            // Do not propose max-poll-interval, because it requires Spring Boot 3.4 or later.
+            // Do not use Spring's property max-poll-interval in an edit, because this property
+            // requires Spring Boot 3.4 or later.
             if (key == "max.poll.interval.ms") continue;
             section.places.emplace(key, last.place_for(prefix + std::string(name)));
         }
@@ -407,9 +410,12 @@ private:
 
     Reading& reading_;
     std::string path_;
-    /// The active documents. A later document overrides an earlier document.
+    /// The documents that apply under the active profiles. A later document overrides an earlier
+    /// document.
     std::vector<SpringDocument> documents_;
-    std::string inactive_;  // The note about the last profile that is not active.
+    // A sentence that names the last profile that was skipped because it is not active. The
+    // sentence is added to the error if no Kafka settings are found.
+    std::string inactive_;
 };
 
 bool is_spring_file(const InputFile& file) {

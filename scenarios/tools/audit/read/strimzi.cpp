@@ -79,8 +79,9 @@ Configuration read_strimzi_pool(Configuration pool, const InputFile& file, const
     return pool;
 }
 
-/// Chooses the node pool that is resized when `key` changes. The pool must have `role`. A pool that
-/// has only this role is preferred.
+/// Chooses the node pool that a fix resizes when it changes the number of brokers or voters. `key`
+/// says which number changes. The pool must have `role`, and a pool with only this role is
+/// preferred.
 void place_pool_size(const char* key, std::string_view role, std::vector<Configuration>& pools,
                      const std::vector<Place>& sizes) {
     std::optional<std::size_t> chosen;

@@ -118,7 +118,8 @@ private:
         if (replicas.empty() || replicas.size() != listed.size()) {
             reading_.refuse(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
         }
-        // During a reassignment, ReplicationFactor also counts the replicas that are being removed.
+        // Lower the replication factor to the number of remaining replicas. During a reassignment,
+        // the printed ReplicationFactor also counts the replicas that are being removed.
         topic_->replication_factor = static_cast<std::int16_t>(
             std::min<std::ptrdiff_t>(topic_->replication_factor, std::ssize(replicas)));
         lagging_ += ids("Isr:").size() < replicas.size();

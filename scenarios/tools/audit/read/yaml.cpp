@@ -21,7 +21,8 @@ public:
     std::vector<Yaml> take_documents() { return std::move(open_.front().node.children); }
 
     void OnDocumentStart(const YAML::Mark& mark) override {
-        // At a stray comma, the parser would start new documents at the same position forever.
+        // Stop if this document starts at the same position as the previous document. Without this
+        // check, a stray comma would make the parser start new documents forever.
         if (mark.pos == std::exchange(start_, mark.pos)) stop(mark, "unexpected character");
         anchors_.clear();
     }
@@ -79,7 +80,8 @@ private:
         node.line = mark.line + 1;
         node.column = mark.column;
         node.is_in_flow = open_.back().is_flow;
-        // Skip an empty list item, because the parser gives it the position of the next item.
+        // Drop an empty list item. Its position would be wrong, because the parser reports the
+        // position of the next item.
         Yaml& parent = open_.back().node;
         if (node || parent.kind == Yaml::Kind::kMap) parent.children.push_back(std::move(node));
     }
@@ -98,7 +100,8 @@ private:
         for (std::size_t i = 0; i + 1 < parts.size(); i += 2) {
             const Yaml& key = parts[i];
             Yaml& value = parts[i + 1];
-            // YAML reads the template {{ name }} as a map whose key is a map.
+            // Turn a template such as {{ name }} back into text. The YAML parser reads it as a map
+            // whose key is another map.
             if (key.kind == Yaml::Kind::kMap && key.is_in_flow && !key.children.empty()) {
                 return {.kind = Yaml::Kind::kScalar, .text = "{{" + key.children[0].key + "}}"};
             }
@@ -127,11 +130,12 @@ private:
         return map;
     }
 
-    /// The nodes that are still open. The first entry is the list of documents.
+    /// The stack of lists and maps whose end the parser has not reached yet. The first entry is the
+    /// list of documents.
     std::vector<Open> open_ = std::vector<Open>(1);
     std::map<YAML::anchor_t, Yaml> anchors_;
     std::size_t bytes_ = 0;
-    int start_ = -1;  // The position of the current document.
+    int start_ = -1;  // The offset in the text at which the current document starts.
 };
 
 }  // namespace

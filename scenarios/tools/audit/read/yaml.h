@@ -16,7 +16,7 @@ struct Yaml {
     enum class Kind : std::uint8_t { kNull, kScalar, kList, kMap };
 
     Kind kind = Kind::kNull;
-    std::string key = {};             // Empty unless the parent is a map.
+    std::string key = {};             // The node's key, if its parent is a map.
     std::string text = {};            // The value of a scalar.
     std::vector<Yaml> children = {};  // The children of a map have unique keys.
     /// The line of the key, or of the node if it has no key. Lines count from 1. The value is 0 for

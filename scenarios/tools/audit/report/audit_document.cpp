@@ -16,7 +16,7 @@ namespace {
 using reports::Document;
 using reports::Tone;
 
-/// If there are more input files, they are listed in the details section.
+/// The maximum number of input files in the summary. A longer list is shown in the details section.
 constexpr std::size_t kSourcesShown = 4;
 
 void add_audit_input(Document& document, const AuditResult& result, std::size_t sources_most) {

@@ -37,7 +37,8 @@ std::string of_topics(const AuditResult& result, const Cell& cell) {
     }
     if (own.size() == 1) parts.push_back("topic " + own.front());
     if (own.size() > 1) parts.push_back(count_of(std::ssize(own), "topic"));
-    // If the inputs list no topics, the topics with default settings represent all topics.
+    // Name no topics if topics with default settings are affected and the inputs list no user
+    // topics. In that case, the statement applies to all topics.
     const auto is_listed = [](const TopicGroup& each) {
         return !each.is_internal && !each.names.empty();
     };
@@ -268,8 +269,9 @@ std::vector<Advice> advice_of(const AuditResult& result) {
         Advice own{0, "No fix was found in time; try a larger --budget"};
         if (cell.fix) {
             own = {fixes + 1, fix_title(*cell.fix), &*cell.fix};
-            // The cells with the most common faults come first, and this is the first cell of the
-            // fix. So if this cell's fault is rare, the fix helps only against rare faults.
+            // The cells are sorted with the most common faults first, and a fix takes its title
+            // from its first cell. If that cell's fault is rare, the fix therefore helps only
+            // against rare faults.
             if (place.row->frequency == Frequency::kRare) own.title += ", for rare faults only";
         } else if (cell.remedy == Cell::Remedy::kNone) {
             own = {0, "No setting helps"};
@@ -316,8 +318,8 @@ std::string impacts_text(const Advice& advice) {
 }
 
 std::string evidence_of(const Advice& advice) {
-    // This many runs are weak evidence for a fix. Even if an impact occurs in half of all runs,
-    // five runs miss it with a probability of 3%.
+    // A fix that was tested in fewer runs than this has only weak evidence. Even if an impact
+    // occurs in half of all runs, five runs miss it with a probability of 3%.
     constexpr std::int64_t kFewRuns = 5;
     // The cells of a row share the same runs, so count each row only once.
     std::map<std::string, std::int64_t> by_row;

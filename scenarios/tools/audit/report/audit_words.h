@@ -33,13 +33,14 @@ inline constexpr ByHarm<HarmNames> kHarmNames{{{
     {"read-outage", "read outage", "stops the consumers", "read outages"},
 }}};
 
-/// A cell of the table.
+/// Identifies a cell of the audit's table by its row (a fault) and its column (an impact).
 struct Place {
     const Row* row;
     Harm harm;
 
     const Cell& cell() const { return row->cells[harm]; }
-    /// Returns true if no run showed the impact, but it could have occurred in unchecked records.
+    /// Returns true if the audit cannot rule out the impact. No run showed the impact, but some
+    /// records were not checked and could be affected.
     bool is_unknown() const {
         return cell().runs == 0 && row->unchecked > 0 && is_harm_to_records(harm);
     }
@@ -57,8 +58,9 @@ struct EditText {
 struct Advice {
     int number;         // The number of the fix, counted from 1. It is 0 if there is no fix.
     std::string title;  // For example, "Set min.insync.replicas=2 (now 1)" or "No setting helps".
-    const Fix* fix = nullptr;        // The fix for the first cell, or null.
-    std::vector<Place> places = {};  // The cells, most urgent first. Never empty.
+    const Fix* fix = nullptr;  // The fix of the first cell in `places`, or null.
+    /// The table cells that this advice covers, most urgent first. The list is never empty.
+    std::vector<Place> places = {};
     /// True if the edits of this fix would undo or duplicate the edits of another fix.
     bool shares_lines = false;
 };

@@ -113,8 +113,8 @@ sim::Result<void, std::string> Examples::write_next(std::int64_t tries,
     return {};
 }
 
-/// Queues a separate picture for the cell. The default picture of a run shows the run's worst
-/// impact, which may differ from the cell's impact.
+/// Queues the drawing of a timeline that shows the cell's impact. The run's default timeline is not
+/// enough, because it shows the run's worst impact, which may be a different impact.
 void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
                               const std::filesystem::path& run) {
     if (shown.property.empty()) return;
@@ -127,7 +127,8 @@ void Examples::queue_timeline(Cell& cell, const RunHarm::Column& shown,
 std::size_t Examples::draw() {
     running_.remove_if([](std::pair<Drawing, ChildProcess>& each) {
         const std::optional<int> status = each.second.exit_status();
-        // Exit codes 0 to 2 mean that the run has a verdict.
+        // Use the child's files only if its exit code is 0, 1 or 2. These codes mean that the run
+        // has a verdict.
         if (status && status <= 2) each.first.on_written();
         return status.has_value();
     });

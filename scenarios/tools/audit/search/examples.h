@@ -41,9 +41,9 @@ public:
     sim::Result<void, std::string> write_next(std::int64_t tries,
                                               const RowRuns::Stop& stop_shrinking,
                                               const RowRuns::Stop& stop);
-    /// Starts child processes that create timelines and reports for the written plans, and stores
-    /// the paths of finished files in the cells. Does not block. Returns the number of unfinished
-    /// drawings.
+    /// Starts child processes that create timelines and reports for the written plans. Stores the
+    /// paths of finished files in the cells. Does not block. Returns the number of child processes
+    /// that are still running or waiting to start.
     std::size_t draw();
 
 private:

@@ -112,8 +112,9 @@ void FixSearch::fix_each() {
         if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
         goal.fix = earlier;
         goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
-        // The search for a fix of data loss may need many small batches of runs. Keep these batches
-        // short: less urgent goals may add runs only for workers that would otherwise be idle.
+        // Finding a fix for data loss may take many small batches of runs, so each batch should end
+        // quickly. Limit the batch, so that less urgent goals get only the workers that would
+        // otherwise be idle.
         if (goal.harm == Harm::kLost && is_waiting_)
             most = std::max(wanted_.size(), runs_.workers());
     }
@@ -146,9 +147,10 @@ void FixSearch::reconcile() {
     }
 }
 
-/// Drops fixes, because the fix of `goal` stops working when it is combined with the others. First
-/// looks for a candidate in `all` whose removal makes the fix work again. If only fixes for less
-/// serious impacts use this candidate, drops those fixes. Otherwise drops the fix of `goal`.
+/// Resolves a conflict in which the fix of `goal` works alone, but not together with the other
+/// fixes. Looks for a change in `all` whose removal makes the fix work again. If that change is
+/// used only by fixes for less serious impacts, drops those fixes. Otherwise drops the fix of
+/// `goal`.
 void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
     std::vector<Goal*> losers{&goal};
     for (const std::size_t candidate : all) {
@@ -202,8 +204,8 @@ std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& 
         const RowRuns::Job job{*cluster, goal.row, runs[i]};
         if (refutes(goal, job)) return runs[i];
         if (runs_.find(job)) continue;
-        // The set has passed `i` runs and is likely to pass more, so request about `i` more runs at
-        // once.
+        // These changes have passed `i` runs and are likely to pass more, so request about `i`
+        // further runs in one batch.
         for (std::size_t next = i; next <= 2 * i && next < runs.size(); ++next) {
             const RowRuns::Job wanted{*cluster, goal.row, runs[next]};
             if (!runs_.find(wanted)) wanted_.push_back(wanted);
@@ -224,8 +226,8 @@ bool FixSearch::refutes(const Goal& goal, const RowRuns::Job& job) const {
     // loss.
     if (run->has(Harm::kNotRecovered) && !before.has(Harm::kNotRecovered)) return true;
     if (run->is_unchecked() && !before.is_unchecked()) return true;
-    // A run with an unknown result also counts against the change, if the same run had the impact
-    // without the change.
+    // Also reject the change if this run had the impact before the change, and now has an unknown
+    // result.
     const bool is_unknown =
         !run->has_verdict || (run->is_unchecked() && is_harm_to_records(goal.harm));
     if (is_unknown && before.has(goal.harm)) return true;

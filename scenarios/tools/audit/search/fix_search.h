@@ -40,15 +40,17 @@ public:
     bool search(AuditResult& result, const RowRuns::Stop& stop);
 
 private:
-    /// Indexes in `candidates_`, in the order in which the candidates are applied.
+    /// A combination of candidate fixes. It holds indexes in `candidates_`, in the order in which
+    /// the fixes are applied.
     using Set = std::vector<std::size_t>;
     using Runs = std::vector<std::size_t>;  // Values of RowRuns::Job::run.
     struct Goal {
         std::size_t row;
         Harm harm;
         Set candidates;
-        Runs runs = {};         // All runs of the row. The runs that had the impact come first.
-        bool has_loss = false;  // True if the row loses records without any change.
+        Runs runs = {};  // All runs of the row. The runs that had the impact come first.
+        /// True if the row's fault loses records with the user's original settings.
+        bool has_loss = false;
         Cell::Remedy remedy = Cell::Remedy::kOutOfTime;
         Set fix = {};  // Empty unless the remedy is kFound.
     };
@@ -70,13 +72,14 @@ private:
     std::vector<Candidate> candidates_;
     std::map<Set, std::optional<std::size_t>> clusters_;
     std::vector<Goal> goals_;  // In the order of urgency_of().
-    /// `earlier_fixes_` holds the fixes that the previous search found, and `reconciled_` is their
-    /// union. The previous search may have used fewer runs.
+    /// The fixes that the previous search found, by row and impact. The previous search may have
+    /// used fewer runs.
     std::map<std::pair<std::size_t, Harm>, Set> earlier_fixes_;
+    /// The last combination of all fixes that reconcile() tested without finding a conflict.
     Set reconciled_;
     std::vector<RowRuns::Job> wanted_;
-    /// True if the result of a required run is missing. While this flag is set, no set of
-    /// candidates is rejected, and the results of the search are invalid.
+    /// True if the search needs a run that has not been executed yet. While this flag is set, the
+    /// search rejects no candidates, so its conclusions are not valid.
     bool is_waiting_ = false;
 };
 

@@ -22,8 +22,9 @@ constexpr std::size_t kLeastRunsOfRow = 20;
 // gets the remaining time. The rest of the budget is reserved for the caller's reports.
 constexpr std::int64_t kFirstTableUntil = 230;
 constexpr std::int64_t kLeastRunsUntil = 500;
-/// If time remains, the audit makes more runs than the minimum. It chooses their number so that
-/// these runs and the search for their fixes should both end by this deadline.
+/// The deadline for additional runs, which the audit makes if time remains after the minimum number
+/// of runs. The audit adds only as many runs as it expects to finish by this deadline, including
+/// the search for fixes.
 constexpr std::int64_t kMoreRunsUntil = 650;
 constexpr std::int64_t kFixesUntil = 750;
 constexpr std::int64_t kShrinkingUntil = 880;
@@ -135,7 +136,8 @@ sim::Result<void, std::string> Auditor::list_bugs() {
     for (std::size_t row = 0; row < result_.rows.size(); ++row) {
         const std::string& fault = result_.rows[row].fault;
         const std::vector<const RunHarm*> runs = runs_.unchanged(row);
-        std::set<std::string> counted;  // The caveats whose entries already mention this row.
+        // The ids of the known causes for which `bugs` already lists this row's fault.
+        std::set<std::string> counted;
         for (std::size_t run = 0; run < runs.size(); ++run) {
             for (KnownBug met : runs[run]->bugs) {
                 const auto listed = std::ranges::find_if(bugs, [&](const KnownBug& each) {
@@ -186,8 +188,8 @@ sim::Result<AuditResult, std::string> Auditor::go() {
         const std::int64_t end =
             std::min(kShrinkingUntil, now + (kShrinkingUntil - now) / left + 1);
         TRY(examples_->write_next(static_cast<std::int64_t>(runs), until(end, step), stop));
-        // If drawings are piling up, wait for them before shrinking the next example. A timeline
-        // helps the user more than a smaller plan does.
+        // If many timelines and reports are still unfinished, wait for them before shrinking the
+        // next example. A timeline helps the user more than a smaller plan does.
         while (!stop() && examples_->draw() > (left > 1 ? runs_.workers() : 0))
             poll(nullptr, 0, 10);
     }

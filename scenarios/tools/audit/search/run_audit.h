@@ -28,7 +28,8 @@ struct AuditOptions {
     /// The path of `assize`, which draws the examples. If it is empty, only their plans are
     /// written.
     std::string program = {};
-    std::string command = {};  // The start of AuditResult::reproduce, such as "assize audit FILE".
+    /// The first words of the command that repeats the audit, such as "assize audit FILE".
+    std::string command = {};
     std::function<bool()> interrupted = {};
     /// Called at least ten times a second, with the current step and the number of runs so far.
     std::function<void(const std::string& step, std::size_t runs)> on_progress = {};

@@ -71,9 +71,9 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
     const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
     if (failure != outcome.failures.end()) {
         run.columns[Harm::kNotRecovered] = {.cause = failure->summary, .property = recovers};
-        // The cluster did not recover, so the final read did not check all records. A loss can
-        // still be known, because Assize also inspects the disks. Mark the other records as
-        // unchecked.
+        // The cluster did not recover, so the final read did not check all records. Assize may
+        // still have found lost records by inspecting the disks. In that case, note that the
+        // remaining records are unchecked.
         if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
     }
     for (const Failure& doubt : outcome.doubts) {

@@ -17,7 +17,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Identifies the broker that handles a request.
+/// The role of the broker that handles a request: any broker, the leader of a partition that the
+/// application writes or reads, a group coordinator, or a transaction coordinator.
 enum class AimedBroker : std::uint8_t { kAny, kOfWritten, kOfRead, kOfGroup, kOfTransaction };
 
 struct AimedApi {
@@ -56,7 +57,8 @@ enum class AimedAct : std::uint8_t {
     kRequests,
     kResponses,
 };
-/// How long a fault lasts. kOnce affects one message, or restarts a process as soon as possible.
+/// How long a fault lasts. With kOnce, a message fault affects a single message, and a stopped
+/// process restarts as soon as possible.
 enum class AimedSpan : bool { kOnce, kLasting };
 
 struct AimedKind {
@@ -76,8 +78,8 @@ constexpr AimedKind kFaultsOfCopies[] = {
     {AimedAct::kCrash},
     {AimedAct::kCutFromNodes},
 };
-/// The faults for messages. An error in a response is injected after the broker has executed the
-/// request.
+/// The faults that affect requests and responses. If an entry puts an error into a response
+/// (kResponses), the broker still executes the request.
 constexpr AimedKind kFaultsOfMessages[] = {
     {AimedAct::kResponses, AimedSpan::kLasting, fault::Message::Fate::kHold},
     {AimedAct::kRequests, AimedSpan::kLasting, fault::Message::Fate::kError,
@@ -111,7 +113,8 @@ struct AimedMoment {
     std::int64_t times;
 };
 
-/// One combination of a fault kind, a starting point and a duration. See cycle_of().
+/// A possible fault: its kind, the request or response at which it starts, and its duration.
+/// cycle_of() lists all such combinations.
 struct AimedChoice {
     const AimedKind* kind;
     AimedMoment moment;
@@ -130,7 +133,8 @@ std::vector<std::string> errors_for(const AimedKind& kind, const AimedApi& api,
     std::vector<std::string> names;
     const fault::ApiErrors* known = fault::find_api_errors(api.name);
     for (const std::string_view name : model::config::Words(kind.errors, ' ')) {
-        // Older clients receive this error only from the transaction coordinator.
+        // Inject CONCURRENT_TRANSACTIONS only for requests to the transaction coordinator, because
+        // older clients never receive this error from other brokers.
         if (name == "CONCURRENT_TRANSACTIONS" && !is_to_coordinator) continue;
         if (known && known->find(name)) names.emplace_back(name);
     }
@@ -157,12 +161,14 @@ std::vector<AimedMoment> moments_for(AimedFamily family, const checkers::Clients
     for (const AimedApi& api : kAimedApis) {
         const std::string name(api.name);
         if (!seen.requests.contains(name)) continue;
-        // Prefer the count in `steps`, which omits the Fetch requests that returned no records. A
-        // session ends with many such requests, and a fault at that point would test nothing.
+        // Count how often the application sent this request. Prefer `seen.steps`, which omits the
+        // Fetch requests that returned no records. A session ends with many empty fetches, and a
+        // fault during these fetches would test nothing.
         const std::int64_t times =
             (seen.steps.contains(name) ? seen.steps : seen.requests).at(name);
         moments.push_back({&api, {.request = name}, times});
-        // A message fault must start before the broker responds, so it cannot start at a response.
+        // Other faults can also start at a response. A message fault cannot, because it must be
+        // active before the broker responds.
         if (family == AimedFamily::kMessage) continue;
         moments.push_back({&api, {.response = name}, times});
         for (const auto& pair : seen.pairs) {
@@ -186,8 +192,8 @@ bool is_possible(AimedFamily family, const AimedKind& kind, const AimedApi& api,
     return !is_late || seen.transactions.empty();
 }
 
-/// Returns all combinations. They are ordered so that the kind, the starting point and the duration
-/// all change from one entry to the next.
+/// Returns all combinations of a fault kind, a starting point (one of `moments`) and a duration.
+/// They are ordered so that all three parts change from one entry to the next.
 std::vector<AimedChoice> cycle_of(AimedFamily family, const std::vector<AimedMoment>& moments,
                                   const FaultAims& aims) {
     const auto kinds = kAimedFamilies[static_cast<std::size_t>(family)];
@@ -219,7 +225,8 @@ std::optional<AimedChoice> choice_for(AimedFamily family, const FaultAims& aims,
     const auto often = cycle_of(family, of_data, aims);
     const auto seldom = cycle_of(family, of_others, aims);
     // In every fourth session, the fault starts at a request that transfers no records or offsets.
-    // Adding `family` to the seed makes each family of faults do this in a different session.
+    // Adding `family` to the seed gives application faults, message faults and broker faults such a
+    // request in different sessions.
     const std::uint64_t turn = seed + static_cast<std::uint64_t>(family);
     if (turn % 4 == 3 && !seldom.empty()) return seldom[turn / 4 % seldom.size()];
     if (often.empty()) return std::nullopt;
@@ -275,14 +282,15 @@ Plan with_aimed_faults(Plan plan, const FaultAims& aims) {
         own.lasts = std::min(own.lasts.value_or(rest), rest);
     }
     sim::Random random = sim::Random(plan.seed).split("aimed faults");
-    // One fault can hide the effect of another fault, so some sessions omit one fault family.
+    // One fault can hide the effect of another fault. Half of the sessions therefore omit either
+    // the application fault, the message fault or the broker fault.
     const std::uint64_t left_out = random.below(6);
     for (const auto family : {AimedFamily::kCopy, AimedFamily::kMessage, AimedFamily::kBroker}) {
         if (family == AimedFamily::kBroker && !has_broker_fault) continue;
         const auto choice = choice_for(family, aims, plan.seed);
         if (!choice || left_out == static_cast<std::uint64_t>(family)) continue;
-        // A process fault with the target `app` hits only the copy whose message triggered the
-        // fault.
+        // With the target `app`, a crash, pause or shutdown hits only the application instance
+        // whose message triggered the fault.
         Target target(kAppTarget);
         if (family == AimedFamily::kBroker) {
             target = drawn_from(brokers_for(*choice->moment.api, aims.seen), random);

@@ -19,16 +19,18 @@ namespace assize::scenarios {
 /// - 320 s exceeds librdkafka's delivery.timeout.ms.
 inline constexpr std::array<std::int64_t, 7> kFaultSeconds = {1, 4, 12, 48, 70, 130, 320};
 
-/// The requests that the application was observed to send, and the maximum duration of a fault.
+/// The inputs from which with_aimed_faults() chooses faults. `seen` describes the requests that the
+/// application was observed to send.
 struct FaultAims {
     checkers::ClientsSummary seen;
-    /// The shortest duration in kFaultSeconds is used even if it exceeds this limit.
+    /// The maximum duration of a fault. The shortest duration in kFaultSeconds is always allowed,
+    /// even if it exceeds this maximum.
     sim::Duration longest;
 };
 
-/// Returns the plan with up to three additional faults: one for a copy of the application, one for
-/// messages, and one for a broker. Each fault is optional, and starts at a request or response of
-/// the application. The faults phase is extended to the end of the session, but the plan's own
+/// Returns the plan with up to three additional faults: one for an instance of the application, one
+/// for messages, and one for a broker. Each fault is optional, and starts at a request or response
+/// of the application. The faults phase is extended to the end of the session, but the plan's own
 /// faults end at their original times.
 ///
 /// Consecutive values of Plan::seed cycle through all combinations of kind, request and duration.
@@ -43,11 +45,12 @@ Plan with_aimed_faults(Plan plan, const FaultAims& aims);
 /// nodes, because an additional fault could then be more than Kafka tolerates.
 bool allows_broker_faults(const Plan& plan);
 
-/// Returns true if the plan has a fault after which even a correct application may give up.
+/// Returns true if an optional fault of the plan injects an error that clients do not retry. After
+/// such an error, even a correct application may stop working.
 bool may_stop_application(const Plan& plan);
 
-/// Returns the name under which a fault is counted, such as "crash of a copy" or "drop of a
-/// response".
+/// Returns the name under which the report counts a fault, such as "drop of a response" or "crash
+/// of a copy". A "copy" is an instance of the user's application.
 std::string kind_in_words(FaultAction action);
 
 }  // namespace assize::scenarios

@@ -20,7 +20,7 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::int64_t kSecondInNs = 1'000'000'000;
-/// A fault may last for at most the time budget divided by kBudgetsForFault. If the user gave no
+/// A single fault may last for at most one sixth of the hunt's time budget. If the user gave no
 /// budget, kUsualBudgetSeconds counts as the budget.
 constexpr std::int64_t kBudgetsForFault = 6;
 constexpr std::int64_t kUsualBudgetSeconds = 300;
@@ -52,7 +52,8 @@ private:
     HuntResult& result() { return findings_.result(); }
 
     const AppHuntOptions& options_;
-    /// A copy of the options, whose plans also contain the faults from with_aimed_faults().
+    /// The caller's options, changed so that each plan also gets the faults from
+    /// with_aimed_faults().
     HuntOptions hunt_ = options_.hunt;
     const std::int64_t budget_seconds_ = hunt_.limits.budget_seconds.value_or(kUsualBudgetSeconds);
     /// Jobs below this number replay plans from the corpus. All other jobs run new seeds.
@@ -69,7 +70,8 @@ private:
     std::int64_t seeds_ = 0;
     /// The jobs that were cancelled to make room for shrinking, and must be started again.
     std::deque<std::uint64_t> postponed_;
-    /// The best plan for each kind of failure, by the index of the kind.
+    /// The plan that the report shows for each kind of failure. The key is an index in
+    /// HuntResult::kinds.
     std::map<std::size_t, TriedPlan> kept_;
 };
 
@@ -78,8 +80,8 @@ ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(optio
         Plan plan = options_.hunt.source.plan(seed);
         return aims_ ? with_aimed_faults(std::move(plan), *aims_) : plan;
     };
-    // Findings must not call this callback. describe() calls the original callback later, when the
-    // description of the failure is complete.
+    // Remove the callback, so that Findings cannot report a failure before its description is
+    // complete. describe() later calls the caller's callback from `options_`.
     hunt_.on_new_kind = nullptr;
     result().sessions.emplace();
 }
@@ -179,7 +181,7 @@ std::optional<std::uint64_t> ApplicationHunt::next_job() {
         return job;
     }
     if (next_ < replays_) return next_++;
-    // Count the sessions that come before this session, including the sessions of other shards.
+    // The --runs limit applies to all shards together, so count the earlier sessions of all shards.
     const std::uint64_t before = seed_of(next_) - hunt_.seed;
     if (limits.runs && std::cmp_greater_equal(before, *limits.runs)) return std::nullopt;
     return next_++;

@@ -32,11 +32,13 @@ struct HuntedSession {
     std::uint64_t job = 0;  // The number that the caller assigned to the session.
     Plan plan;
     std::filesystem::path out;  // The parent folder of the run folder.
-    /// The run folder, which contains output.txt. Equal to `out` if no run folder was written.
+    /// The run folder, which contains output.txt. If the session wrote no run folder, this path is
+    /// equal to `out`.
     std::filesystem::path run;
-    /// Empty if the session was killed because it reached its time limit.
+    /// The exit status of the session, or std::nullopt if the session was killed at its time limit.
     std::optional<int> exit_status;
-    std::optional<reports::RunSummary> summary;  // Empty if the session has no verdict.
+    /// The result of the session, or std::nullopt if the session has no verdict.
+    std::optional<reports::RunSummary> summary;
     std::int64_t wall_ns = 0;
     bool is_kept = false;
 };

@@ -68,7 +68,8 @@ TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
     const auto& faults = best.plan.faults;
     std::vector<TriedPlan> singles = with_single_faults(best.plan);
     if (faults.size() > 1) improve_by(singles, FailsIn::kOneSession, best, trials);
-    // Each of the following steps runs only if time remains for the final confirmation.
+    // Each of the following steps runs only if enough time remains for the last sessions, which
+    // confirm that the shrunk plan fails.
     if (faults.size() > 1 && trials.has_time(best, 3)) {
         improve_by(singles, FailsIn::kOneSession, best, trials);
     }

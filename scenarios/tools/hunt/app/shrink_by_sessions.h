@@ -16,18 +16,18 @@ struct TriedPlan {
     std::int64_t sessions = 0;
     std::int64_t failed = 0;  // The number of sessions that had the failure that is being shrunk.
     std::shared_ptr<HuntedSession> example = {};  // One of the failed sessions.
-    /// Used if the plan needs several faults. Each fault was also tried alone, and passed in at
-    /// least this many sessions.
+    /// The evidence that the failure needs more than one fault. Each fault was also tried alone,
+    /// and passed in at least this many sessions. The value is 0 if there is no such evidence.
     std::int64_t held_alone = 0;
 };
 
 struct SessionTrials {
-    /// Runs up to `tries` more sessions for each plan. It may stop early if the time is up. It may
-    /// also stop when it has found a winner. A plan wins if it failed in all `tries` sessions, and
-    /// each plan before it in `plans` passed at least once.
+    /// Runs up to `tries` more sessions for each plan. The function may stop early if the time is
+    /// up. It may also stop once a plan has failed in all `tries` sessions, provided that each
+    /// earlier plan in `plans` has passed at least once.
     std::function<void(std::vector<TriedPlan>& plans, int tries)> run;
-    /// Returns true if there is time to run `rounds` sessions one after another. The duration of a
-    /// session is estimated from `like.example`.
+    /// Returns true if there is time to run `rounds` sessions one after another. The duration of
+    /// one session is estimated from the example session of the plan `like`.
     std::function<bool(const TriedPlan& like, int rounds)> has_time;
     int at_once = 1;
 };

@@ -42,7 +42,7 @@ struct Transformation {
     std::string_view group;  // The consumer group of the pipeline.
     const model::TopicPartition& partition;
     const model::wire::Record& record;
-    std::string_view output;  // See FoldedKeys.
+    std::string_view output;  // The text of the output record. See FoldedKeys::fold().
     std::int64_t send;
     std::optional<std::int64_t> transaction;
 };

@@ -79,7 +79,7 @@ private:
     std::map<std::string, Group> groups_;  // By group.id.
 };
 
-/// The topics of a plan, which an operator creates concurrently.
+/// The topics of a plan. The simulated admin client (Operator) creates them concurrently.
 class Topics {
 public:
     /// Requires: The arguments must outlive this object, and this object must exist as long as the

@@ -61,8 +61,9 @@ std::optional<std::string> check_processes(const std::vector<std::string>& proce
     return std::nullopt;
 }
 
-// Prints the events that match the filter and have ids in (after, until], one per line. For JSON
-// output, `separator` holds the text to print before the next event.
+// Prints the events that match the filter, one per line. Prints only events whose id is greater
+// than `interest.after` and at most `until`. For JSON output, `separator` holds the text to print
+// before the next event.
 void print_matching(const reports::EventLog& log, const reports::Interest& interest,
                     std::optional<std::uint64_t> until, bool as_json, std::string_view& separator) {
     const reports::Describer describer(log);

@@ -12,8 +12,8 @@ using namespace sim::literals;
 
 namespace {
 
-/// Returns the likelihood of the failure for futures that start at each of the given times. After
-/// an interrupt, some results are based on fewer futures.
+/// For each of the given times, reruns the plan with different random numbers after that time, and
+/// counts the reruns that fail. If the user interrupts, some results are based on fewer reruns.
 std::vector<Likelihood> likelihoods(const Plan& plan, const std::string& property,
                                     const std::vector<sim::Instant>& times,
                                     const ExplainOptions& options) {
@@ -53,8 +53,9 @@ std::optional<Failure> failure_of(const Plan& plan, const std::string& property,
     return *found;
 }
 
-/// The start times of the futures for one step: shortly before the step, and right after it.
-/// Neither time is earlier than the previous step.
+/// The two times from which reruns use different random numbers, to measure the effect of one step
+/// of a failure. `before` is shortly before the step, and `after` is right after the step. Neither
+/// time is earlier than the previous step.
 struct Moments {
     sim::Instant before;
     sim::Instant after;

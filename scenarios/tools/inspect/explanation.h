@@ -19,7 +19,7 @@ namespace assize::scenarios {
 /// the same faults, but different random latencies, timeouts and torn pages.
 struct Likelihood {
     sim::Instant from;
-    int futures = 0;  // The number of futures that reached a verdict.
+    int futures = 0;  // The number of reruns that reached a verdict.
     int failed = 0;
     bool is_certain() const { return futures > 0 && failed == futures; }
 };
@@ -33,21 +33,23 @@ struct Explanation {
     /// The likelihood of the failure before and after one step of the witness. The witness is the
     /// short list of events that shows how the violation happened.
     struct Step {
-        Likelihood before;  // For futures that start shortly before the step.
-        Likelihood after;   // For futures that start right after the step.
+        Likelihood before;  // For reruns that diverge shortly before the step.
+        Likelihood after;   // For reruns that diverge right after the step.
     };
     std::vector<Step> steps = {};  // One entry for each step, in chronological order.
 
-    /// Returns the index of the step that made the failure certain. From this step on, all futures
-    /// that start after a step fail. Returns std::nullopt if there is no such step, or if the
-    /// failure was already certain before the first step.
+    /// Returns the index of the step that made the failure certain. All reruns fail if they diverge
+    /// from the original run after this step or after any later step. Returns std::nullopt if there
+    /// is no such step, or if the failure was already certain before the first step.
     std::optional<std::size_t> point_of_no_return() const;
 };
 
 struct ExplainOptions {
     Judged judged = Judged::kPromises;
     int workers = 1;
-    int futures = 8;  // The number of futures to run from each point in time. 0 disables them.
+    /// The number of reruns with different random numbers for each point in time (see Likelihood).
+    /// The value 0 disables these reruns.
+    int futures = 8;
     int wall_seconds = 60;  // The real-time limit for finding the faults that the failure needs.
     std::function<bool()> interrupted = {};
 };

@@ -47,8 +47,8 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
         saved.plan_path = (saved.folder / kPlanFile).string();
     }
     const std::string verdict = (saved.folder / kVerdictFile).string();
-    // The saved verdict applies only to plan.toml. A shrunk plan in the same folder has another
-    // trace.
+    // Load the saved verdict only for plan.toml. The folder may also contain a minimized plan,
+    // which produces different events.
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
     if (auto real = refuse_real_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
@@ -131,7 +131,7 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     if (!is_served) find_needed_faults(*plan, summary);
     print_report(summary, again, common);
     print_plan_errors(saved->plan_path, again.result);
-    // A run that was stopped early has a different hash than the complete run.
+    // If a limit stopped either run early, different trace hashes do not indicate non-determinism.
     const bool is_partial =
         again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
     if (!is_same && is_partial) {

@@ -160,7 +160,8 @@ std::optional<std::string> check_outputs(const std::vector<std::string>& outputs
     return std::nullopt;
 }
 
-// Returns an error if a slice names a partition or producer that appears in no event of the run.
+// Returns an error if a --slice option names a partition or producer that appears in no event of
+// the run.
 std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
                                         const reports::EventLog& log) {
     for (const SubjectRange& slice : slices) {
@@ -171,8 +172,8 @@ std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
                 if (log.text(subject.kind) == kind) known.emplace(log.text(subject.name));
             }
         }
-        // The log of a long run is only an excerpt, and may omit all events about a partition's
-        // records.
+        // For a long run, `log` is only an excerpt, and may omit all events about a partition's
+        // records. In that case, accept any name that occurs in the excerpt.
         if (known.contains(slice.name) || (log.outline() && log.name_of(slice.name))) continue;
         if (known.empty()) {
             return fmt::format("no event of this run is about '{}', or any {}", slice.name, kind);
@@ -262,8 +263,8 @@ ExitCode draw_story(const TimelineRequest& request, const CommonOptions& common)
         if (!done) return print_error(ExitCode::kCannotWrite, done.error());
     }
     if (common.json) {
-        // Scripts still read the JSON members of the message diagram, which used to be the default
-        // view. So print these members for the story too.
+        // Also print the JSON members of the message diagram. That diagram used to be the default
+        // view, and scripts still read its members.
         Json json = json_of(reports::make_timelines(run->log, run->summary.verdict), written);
         for (const reports::StoryStep& step : story.steps)
             json["steps"].push_back({{"at_ns", step.at_ns}, {"sentence", step.sentence}});

@@ -26,7 +26,8 @@ struct TimelineRequest {
     std::set<std::string> given;
 };
 
-/// Draws a saved run as a story, a message diagram or a graph of causes.
+/// Draws a saved run in one of three views: a step-by-step account (the "story"), a message
+/// diagram, or a graph of causes.
 ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& common);
 
 /// Returns the suffixes of the output formats as a text: ".svg, .png, ..."

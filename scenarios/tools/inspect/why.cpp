@@ -39,9 +39,11 @@ using Json = nlohmann::ordered_json;
 struct FaultRow {
     std::size_t fault;
     std::string what;
-    std::optional<sim::Instant> at = std::nullopt;  // Empty if the fault never started.
+    /// The time at which the fault started, or std::nullopt if it never started.
+    std::optional<sim::Instant> at = std::nullopt;
     bool is_needed = false;
-    /// Empty if an event triggers the fault instead of a fixed time.
+    /// The range of start times that still cause the failure. The range is set only for a needed
+    /// fault that starts at a fixed time, and not for a fault that an event triggers.
     std::optional<sim::Instant> earliest = std::nullopt;
     std::optional<sim::Instant> latest = std::nullopt;
 };
@@ -130,9 +132,9 @@ void add_futures(reports::Document& document, const WhyReport& report) {
     document.table({"Step", "Just before it", "Just after it"}, std::move(rows));
 }
 
-/// The events that changed the subject of the failure, such as a lost record.
+/// The events that changed the object that the failure is about, for example a lost record.
 struct Slice {
-    /// The subject in the syntax of `assize log --about`, such as "orders-0@418".
+    /// The name of the object in the syntax of `assize log --about`, such as "orders-0@418".
     std::string about = {};
     std::vector<std::size_t> events = {};
 };
@@ -242,8 +244,8 @@ std::vector<sim::Instant> times_of(const std::vector<checkers::WitnessStep>& wit
     return times;
 }
 
-/// Returns the story of the run, which tells step by step how it failed. Also fills
-/// `explanation.steps` with one entry for each step of the story.
+/// Returns a step-by-step account of how the run failed. Also stores the likelihood of the failure
+/// around each of these steps in `explanation.steps`.
 reports::Story story_for(ExaminedRun& run, Explanation& explanation,
                          const ExplainOptions& options) {
     if (!run.summary.needed_faults) {
@@ -280,8 +282,9 @@ ExitCode run_why(const WhyOptions& command, const CommonOptions& common) {
         progress.show([] { return std::string("running variations of its plan"); });
         return InterruptGuard::is_interrupt_requested();
     };
-    // The JSON output uses the events in `property->witness` as its steps. The text report uses the
-    // steps of the story instead.
+    // The two output formats divide the failure into different steps. JSON uses the events that the
+    // checker gave as evidence (`property->witness`). The text report uses the steps from
+    // story_for().
     const auto witness =
         common.json ? times_of(property->witness, run->log) : std::vector<sim::Instant>();
     const auto explanation = explain(run->plan, property->name, witness, options);

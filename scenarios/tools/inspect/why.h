@@ -11,7 +11,8 @@ namespace assize::scenarios {
 /// The options of `assize why`.
 struct WhyOptions {
     std::string run;
-    int futures = 8;  // The number of runs that continue from each step.
+    /// The number of reruns with different random numbers for each step of the failure.
+    int futures = 8;
     int workers = number_of_cores();
 };
 

@@ -20,8 +20,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The interval of the timer. It counts the CPU time of the run's thread, so that a run does not
-/// appear stuck while it waits for real clients.
+/// The interval of the timer that detects stuck runs. The timer counts the CPU time of the run's
+/// thread, so that a run does not appear stuck while it waits for real clients.
 constexpr long kLimitTickNs = 20'000'000;
 constexpr int kTicksOfStuckRun = 25;
 /// After a limit is reached, the program ends if step() is not called for this many ticks. The

@@ -65,7 +65,8 @@ private:
     [[noreturn]] void end_program() const;
 
     const Limits limits_;
-    // The signal handler must not allocate memory, so its texts are made in advance.
+    // These texts are built in advance, because the signal handler that prints them must not
+    // allocate memory.
     const std::string memory_name_;
     const std::string events_name_;
     const std::string wall_name_;

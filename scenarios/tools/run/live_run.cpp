@@ -85,7 +85,8 @@ CrashGuard::~CrashGuard() {
     sigaltstack(&none, nullptr);
 }
 
-/// Records the history, and writes it after the run. Adds a note or an error to `outcome`.
+/// Records the operations of the clients in Jepsen's history format, and writes them to a file
+/// after the run. If the file is not written, adds a note or an error to `outcome`.
 class HistoryKeeper final : public sim::TraceSubscriber {
 public:
     HistoryKeeper(sim::Trace& trace, const LiveOptions& options, RunResult& outcome)

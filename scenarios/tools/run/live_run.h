@@ -21,19 +21,23 @@ namespace assize::scenarios {
 /// A run with all data for its reports.
 struct LiveRun {
     RunResult result;
-    /// The events, as read from the trace file. For a long run, this is only an excerpt.
+    /// The events of the run, read from the trace file. For a long run, `log` contains only some of
+    /// the events.
     reports::EventLog log;
-    /// True if the log was not read. The run then gets no pictures and no HTML page.
+    /// True if the events were not read into `log`. The run then gets no pictures and no HTML page.
     bool is_brief = false;
     /// True if the run reached a limit. The first note of the result names the limit.
     bool is_at_limit = false;
 };
 
 struct LiveOptions {
-    std::string reproduce;          // The command that repeats this run.
-    std::string trace_file = {};    // The file for all events. If empty, a temporary file is used.
-    std::string history_file = {};  // The file for the history. If empty, no history is written.
-    /// If the run has more sends, the history is not written, and the result gets a note instead.
+    std::string reproduce;        // The command that repeats this run.
+    std::string trace_file = {};  // The file for all events. If empty, a temporary file is used.
+    /// The file for the clients' operations, in Jepsen's history format. If the path is empty, no
+    /// history is written.
+    std::string history_file = {};
+    /// If the run has more sends than this limit, the history file is not written, and the result
+    /// gets a note instead.
     std::size_t history_sends_max = 500'000;
     ExternalClients* external_clients = nullptr;  // See RunOptions.
     /// True if `external_clients` handles Ctrl-C and limits, and reports progress itself.
@@ -46,13 +50,14 @@ struct LiveOptions {
     std::function<void(RunSoFar&)> on_begin = {};
     /// The file for metrics over time. If empty, no metrics are collected.
     std::string metrics_file = {};
-    /// Called after the run, and returns true to skip reading the log (see LiveRun::is_brief). For
-    /// a long run, the callback is not called, and an excerpt of the log is always read.
+    /// Called after the run. If the callback returns true, the events are not read from the trace
+    /// file (see LiveRun::is_brief). For a long run, the callback is not called, and an excerpt of
+    /// the events is always read.
     std::function<bool(const RunResult&)> is_brief = {};
     bool sees_nodes = true;  // See RunOptions.
     /// Runs the plan on real Kafka nodes. If empty, run() runs the plan on the model.
     std::function<RunResult(const Plan&, const RunOptions&)> run_on_nodes = {};
-    bool strict = false;  // See Verdict::is_strict.
+    bool strict = false;  // True with --strict. See Verdict::is_strict.
     /// Called after the run to modify the result. The verdict is then recomputed, before `is_brief`
     /// is called.
     std::function<void(RunResult&)> amend = {};

@@ -16,8 +16,9 @@
 
 namespace assize::scenarios {
 
-/// This word can be given instead of a path. It selects the default swarm of `assize hunt`, so that
-/// one seed of a hunt can be run separately.
+/// The user can give this word instead of a scenario's path. The plan then comes from the default
+/// random generator of `assize hunt` (the "swarm"), so that one seed of a hunt can be run
+/// separately.
 inline constexpr const char* kSwarmPath = "swarm";
 
 /// The plan selected by the command line.
@@ -28,7 +29,8 @@ struct PlanChoice {
     std::vector<std::string> settings = {};
     std::optional<model::PlantedBug> bug = std::nullopt;
     std::optional<std::string> broker_config = std::nullopt;  // The path of a server.properties.
-    /// `caveats` and `strict` come from the command line, but they are not stored in the plan.
+    /// The known causes of violations that the user has allowed or denied. This field and `strict`
+    /// are not stored in the plan.
     checkers::CaveatPolicy caveats = {};
     bool strict = false;
 };
@@ -64,7 +66,8 @@ sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_o
 /// Fails: the error is kBadInput if the file cannot be read or is invalid.
 sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path);
 
-/// Generates the plan for one seed of the default swarm.
+/// Generates the plan for one seed with the default random generator of `assize hunt` (the
+/// "swarm").
 /// Fails: the error is kUsage if the swarm does not accept a setting.
 sim::Result<Plan, LoadError> draw_chosen(const PlanChoice& choice);
 

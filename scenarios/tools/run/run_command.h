@@ -16,7 +16,7 @@ namespace assize::scenarios {
 /// A real Kafka installation that is ready to run a plan. No node has been started yet.
 struct RealRun {
     std::string on;  // The value of --on that selects this installation.
-    /// The description of the target for reports. Its times are not set yet.
+    /// Describes this Kafka installation for the reports. The CPU times in it are not set yet.
     reports::RealTarget target;
     /// Called instead of the model's run(). The logs and settings of the nodes remain in the
     /// folder.
@@ -43,9 +43,10 @@ struct RunCommandOptions : PlanOptions {
 /// Runs a scenario or a plan, writes its run folder, and prints its report.
 ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& common);
 
-/// Compares two runs of the same plan, and returns kHeld if all events are equal. Otherwise prints
-/// the first differing event and a command that reproduces the difference to standard error, and
-/// returns kNonDeterminism. `reproduce` is the command for a single run.
+/// Compares two runs of the same plan. Returns kHeld (success) if all events are equal, and
+/// kNonDeterminism otherwise. If the runs differ, prints the first differing event to standard
+/// error, with a command that reproduces the difference. `reproduce` is the command for a single
+/// run.
 ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& second,
                       const std::string& reproduce);
 

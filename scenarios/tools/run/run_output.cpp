@@ -102,8 +102,8 @@ sim::Result<void, std::string> write_report_files(RunFolder& folder, reports::Ru
 
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce) {
-    // Put the notes about faults that had no effect first. The reader must know that the verdict
-    // does not cover these faults.
+    // The notes about faults that had no effect come first, because the user must know that the
+    // verdict does not cover these faults.
     std::vector<std::string> notes = errors_in_words(path, result);
     std::ranges::copy(result.notes, std::back_inserter(notes));
     return {.scenario = plan.scenario,

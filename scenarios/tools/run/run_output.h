@@ -18,13 +18,15 @@
 
 namespace assize::scenarios {
 
-/// Returns the summary of a run that reports use. It does not include the events or the folder.
+/// Builds the summary from which the reports of a run are generated. The summary includes neither
+/// the events nor the run's folder.
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce);
 
-/// Finds out which faults caused the failure or impact of a run, and sets `needed_faults`. For each
-/// fault, runs the plan again without that fault. Does nothing if the run passed without any
-/// impact, if the extra runs would take more than a second or two, or after Ctrl-C.
+/// Finds out which faults caused a run to fail or to have an impact, such as lost records or an
+/// outage. For each fault, runs the plan again without that fault. Stores the result in
+/// `summary.needed_faults`. Does nothing if the run passed without any impact, if the extra runs
+/// would take more than a second or two, or after Ctrl-C.
 /// Requires: `summary` is the result of running `plan` on the model with simulated clients.
 void find_needed_faults(const Plan& plan, reports::RunSummary& summary);
 

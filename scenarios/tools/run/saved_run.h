@@ -27,8 +27,8 @@ struct SavedRun {
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
                                                   const reports::Interest& interest = {});
 
-/// Returns an error if the folder contains a run on a real Kafka. Commands that repeat a plan call
-/// this function, because the model would produce a different run.
+/// Returns an error if the folder contains a run on a real Kafka cluster. Such a run cannot be
+/// repeated, because the simulation would produce different events from the same plan.
 std::optional<LoadError> refuse_real_run(const std::filesystem::path& folder);
 
 /// These functions read only the events, either from a run folder or from a trace that was read

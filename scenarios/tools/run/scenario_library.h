@@ -8,10 +8,10 @@
 
 namespace assize::scenarios {
 
-/// The library folder that contains the plans of failures whose cause is not understood.
+/// The subfolder of the scenario library for failing plans whose cause is not yet understood.
 inline constexpr const char* kOpenSubject = "open";
 
-/// A scenario of the library.
+/// A scenario from the library that ships with Assize.
 struct LibraryScenario {
     std::string name;  // For example, "leader_crash".
     std::filesystem::path path;

@@ -32,7 +32,7 @@ struct CtlRequest {
 sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     if (text.find_first_of("{[\"") != 0) return http::Json(text);
     // Limit the nesting depth, because serializing a value is recursive. No valid request is
-    // affected, because the session rejects values that are nested even less deeply.
+    // affected, because the server's own limit is lower.
     const auto is_shallow = [](int depth, auto, const auto&) { return depth < 32; };
     if (http::Json::accept(text)) return http::Json::parse(text, is_shallow);
     try {
@@ -45,9 +45,10 @@ sim::Result<http::Json, std::string> ctl_value_of(const std::string& text) {
     }
 }
 
-/// Expands the short form of an action, such as `slow_link broker-1 by=50ms`, to its full table. A
-/// plain value is assigned to the first key in the action's example. For a network fault, the other
-/// side consists of all other hosts, unless `to` is given.
+/// Expands the short form of a fault action, such as `slow_link broker-1 by=50ms`, to its full
+/// table. A value without a key (here `broker-1`) is assigned to the first key that appears in
+/// `kind.example`. A network fault applies between that value and all other hosts, unless `to` is
+/// given.
 sim::Result<http::Json, std::string> ctl_table_of(const FaultKind& kind, http::Json value,
                                                   const std::vector<std::string>& keys) {
     const std::size_t brace = kind.example.find("{ ");
@@ -79,8 +80,8 @@ sim::Result<CtlRequest, std::string> ctl_action_of(CtlOptions options) {
     if (options.verb == "restart") {
         if (!options.value)
             return sim::Failure(std::string("restart needs a target, such as broker-1"));
-        // A restart is a short shutdown fault. If the shutdown takes longer than the fault lasts,
-        // the shutdown still completes before the node starts again.
+        // `restart` is implemented as a shutdown fault, which lasts one second by default. If the
+        // node needs longer to shut down, it still completes the shutdown before it starts again.
         options.verb = fault::ShutDown::kKind.name;
         if (!options.lasts) options.lasts = "1s";
     }
@@ -152,9 +153,9 @@ ExitCode print_refusal(int status, const http::Json& error) {
     return print_error(status < 500 ? ExitCode::kBadInput : ExitCode::kInternal, why);
 }
 
-/// Waits until the cluster has responded to the operator action of a new fault, and returns the
-/// updated fault. If the wait times out, returns the fault in its current state. Does not wait if
-/// the cluster is paused, because a paused cluster never responds.
+/// Some faults are admin requests, such as a reassignment. Waits until the cluster has responded to
+/// such a request, and returns the updated fault. If the wait times out, returns the fault in its
+/// current state. Does not wait if the cluster is paused, because a paused cluster never responds.
 http::Json answered_fault(const http::Json& fault, http::Client& client) {
     if (fault.at("awaits_answer") == false) return fault;
     const auto clock = client.send("GET", "/api/clock");

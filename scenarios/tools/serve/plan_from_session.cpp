@@ -126,8 +126,8 @@ bool is_client_target(const Target& target) {
            !target.starts_with("controller") && !target.starts_with("zookeeper");
 }
 
-/// Replaces each client among the targets of a fault with "clients". In the session, the fault also
-/// affected all clients.
+/// Replaces each target of a fault that names a specific client with the target "clients", which
+/// means all clients. This matches the session, in which such a fault affected all clients.
 template <class Action>
 void aim_at_all_clients(Action& action) {
     [[maybe_unused]] const auto widen = [](std::vector<Target>& targets) {

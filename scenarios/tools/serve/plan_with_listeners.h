@@ -10,8 +10,9 @@
 
 namespace assize::scenarios::serve {
 
-/// Returns the plan without the sends of its clients. The clients are kept, because faults can name
-/// them and their groups. If has_traffic() is true, the sends are kept too.
+/// Removes the planned sends of the simulated clients, and returns the plan. The clients themselves
+/// stay in the plan, because faults can name them and their groups. If the simulated clients are
+/// meant to run next to the real clients (see has_traffic()), returns the plan unchanged.
 Plan without_workload(Plan plan);
 
 /// Returns the plan with a listener named EXTERNAL on each broker. The listener advertises the

@@ -141,8 +141,8 @@ void SessionFrontend::on_event(const sim::Event& event) {
         for (const std::string& each : clients_->rejected().in_words())
             on_refused("rejected: " + each);
     }
-    // Skip failures of real TLS, which have port 0. Sockets has already reported them in more
-    // detail.
+    // Do not print failures of real TLS handshakes, because the class Sockets has already reported
+    // them in more detail. Their events have a `peer_port` of 0.
     const auto* failed = event.as<model::LoginFailed>();
     if (failed && failed->peer_port != sim::Port(0)) {
         on_refused(fmt::format("login failed: {} {} {}", to_string(failed->reason), failed->detail,

@@ -105,8 +105,8 @@ private:
     const serve::RealClients* clients_ = nullptr;  // The clients of the current cluster.
     std::filesystem::path app_folder_;
     std::optional<serve::ReportFile> report_;
-    ChildProcess child_;  // The command, if the plan has no application.
-    /// The copies of the command, if the plan has an application.
+    ChildProcess child_;  // The process of the user's command, if the plan has no [app] table.
+    /// The instances of the user's command, if the plan has an [app] table.
     std::optional<serve::AppProcesses> app_;
     std::optional<serve::AppWatch> watch_;
     bool has_warned_ = false;  // True once we have warned that the command has sent no request.

@@ -34,7 +34,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// The parts of `assize serve` that outlive a reset.
+/// Serves the clusters of an `assize serve` session, one after the other. It holds the objects that
+/// survive when a reset replaces the cluster.
 class SessionLoop {
 public:
     /// `plan` is the plan from the user's files. `served` is the same plan after with_listeners().
@@ -64,12 +65,14 @@ private:
     const CommonOptions& common_;
     const std::string path_ = options_.path.empty() ? "serve" : options_.path;
     std::string plan_text_;  // The plan of the current cluster, as TOML.
-    /// The virtual time that the cluster needs to boot. Booting takes almost no real time, so the
-    /// simulated clocks must start this much earlier to show the real date afterwards.
+    /// The virtual time that the cluster needs to boot. Booting takes almost no real time. The
+    /// simulated clocks therefore start this far in the past, so that they show the real date when
+    /// the cluster is ready.
     const sim::Duration boot_time_ = serve::boot_time_of(served_);
     serve::SessionHeader header_;
     PrivateFolder client_config_;
-    /// Catches a signal that arrives between the runs of two clusters.
+    /// Catches a signal such as Ctrl-C that arrives after one cluster has ended and before the next
+    /// cluster starts.
     std::optional<InterruptGuard> interrupt_guard_;
     SessionFrontend session_;
     serve::Mailbox mailbox_;
@@ -257,8 +260,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
                                                     StepTimer& phases) {
     RunResult& result = live_run.result;
     if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
-        // A pure simulation adds notes that the keystore settings have no effect. Remove these
-        // notes, because this session has used the keystores for real TLS.
+        // The runner adds notes that the keystore settings have no effect in a simulation. Remove
+        // these notes, because this session has used the keystores for real TLS.
         const std::string_view unread =
             *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
         std::erase_if(result.notes,
@@ -284,7 +287,8 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     }
     reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
     if (session_.was_interrupted()) summary.completed = false;
-    // Omit the exit code, because the status of COMMAND can replace it. See with_command().
+    // Leave the exit code out of the report, because with_command() may still change it. That
+    // happens if the user's command has failed or has sent no request.
     if (session_.command_failure() || (!options_.command.empty() && !has_run()))
         summary.exit_code.reset();
     const std::vector<FaultStatus> faults = clients_->faults();
@@ -295,7 +299,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& 
     if (!result.file_errors.empty())
         print_error(ExitCode::kCannotWrite, result.file_errors.front());
     const ExitCode judged = exit_code_of(result);
-    // Nothing was saved, so no replay is possible.
+    // If the run could not be saved, do not show a command to replay it.
     if (summary.folder.empty()) summary.reproduce.clear();
     if (!source_.is_resetting()) {
         print_report(summary, live_run, common_);
@@ -323,8 +327,8 @@ ExitCode SessionLoop::with_command(ExitCode judged) const {
         const auto status = static_cast<ExitCode>(failure->exit_status);
         return print_error(judged == ExitCode::kViolated ? judged : status, failure->what);
     }
-    // Faults alone do not count as activity, because a test whose Kafka client never connected must
-    // not pass.
+    // If the user's command sent no Kafka request, the session fails even if faults were injected.
+    // A test whose Kafka client never connected must not pass.
     if (judged == ExitCode::kViolated || options_.command.empty() || has_run()) return judged;
     return print_error(
         ExitCode::kNothingRan,

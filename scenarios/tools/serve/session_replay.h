@@ -13,8 +13,8 @@ bool has_session(const std::string& plan_path);
 /// Returns the error that is shown when a command would change the plan of a recorded session. A
 /// session cannot be replayed with a changed plan.
 LoadError needs_standalone_plan(const std::string& plan_path);
-/// Returns the error that is shown when a plan has an [app] table, but the command cannot run
-/// applications.
+/// Returns the error that is shown when a plan has an [app] table, but the user has given no
+/// application to run.
 LoadError needs_command(const std::string& path);
 
 /// Replays the session that is stored next to the plan. If `as_plan` is not empty, also writes a

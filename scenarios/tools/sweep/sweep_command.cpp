@@ -130,7 +130,8 @@ using checkers::LatencySummary;
 using checkers::RunImpact;
 using reports::Document;
 using reports::Tone;
-using SweptValue = std::optional<double>;  // Empty if the run had nothing to measure.
+/// A measurement of one run, or std::nullopt if the run had nothing to measure.
+using SweptValue = std::optional<double>;
 
 double swept_ms(sim::Duration time) {
     return static_cast<double>(time.nanoseconds()) / 1e6;
@@ -190,8 +191,8 @@ std::string swept_result(const SweepRun& run) {
     return run.outcome ? std::string(to_string(run.outcome->ending)) : "not run";
 }
 
-/// Returns the worst impact of a run that passed, such as "lost 76". Returns an empty string if the
-/// run had no impact.
+/// Returns the worst effect on records or clients in a run that still passed, such as "lost 76".
+/// Returns an empty string if the run had no such effect.
 std::string allowed_impact(const SweepRun& run) {
     if (!run.outcome || run.outcome->ending != Outcome::Ending::kHeld ||
         !checkers::has_impact_beyond_refusals(run.outcome->run_impact))

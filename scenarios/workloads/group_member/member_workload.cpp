@@ -264,8 +264,8 @@ void GroupMember::on_partitions_revoked(sim::Fiber& fiber, const Partitions& par
     for (const model::TopicPartition& each : partitions) state_.reached.erase(each);
     if (!commits_processed()) return;
     processor_.drop(fiber, partitions);
-    // An asynchronous commit may have failed. No later commit will include these partitions, so the
-    // offsets are committed again now.
+    // Commit the offsets synchronously, because an earlier asynchronous commit may have failed.
+    // This is the last chance, because later commits will not include the revoked partitions.
     const model::client::Offsets processed = processor_.processed();
     const bool is_certain = membership_.commits == Commits::kAfter && processed == committed_;
     if (!processed.empty() && !is_certain) {

@@ -22,7 +22,7 @@ std::string digest_of(std::string_view before, std::string_view identity) {
     return fmt::format("{:016x}", fnv1a(fnv1a(kOffsetBasis, before), identity));
 }
 
-/// The parsed text of an output.
+/// The parts of a pipeline's output record, parsed from the text that FoldedKeys::fold() returns.
 struct OutputText {
     std::string_view partition;
     std::int64_t count;

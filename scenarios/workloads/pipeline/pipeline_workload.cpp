@@ -172,7 +172,8 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     const Partitions to_restore = take_partitions_to_restore(fiber);
     const bool ends_transaction = polled->empty() || !to_restore.empty();
     const bool committed = !ends_transaction || end_transaction(fiber);
-    // The transaction had to be ended first, because the restorer waits for open transactions.
+    // Restore only after ending our own transaction above, because the restorer waits for all open
+    // transactions to end.
     if (!to_restore.empty()) restore(fiber, to_restore);
     if (committed && transform_all(fiber, *polled) && !writer_.transaction()) {
         lasting_.state.note_progress(fiber, consumer_);

@@ -19,8 +19,9 @@ using namespace sim::literals;
 namespace {
 
 constexpr sim::Duration kPauseBeforeRetry = 100_ms;
-/// The longest time to wait until the output topic's leader epochs reach those of the checkpoint
-/// (see OutputEpochs). If the topic was deleted and created again, they may never do so.
+/// The longest time to wait until the output topic's leader epochs reach the epochs that the
+/// previous worker committed (see OutputEpochs). If the topic was deleted and created again, its
+/// epochs may never get that high.
 constexpr sim::Duration kWaitForEpochs = 30_s;
 /// The longest wait for the end offsets. After an unclean election, the log may never reach them.
 constexpr sim::Duration kWaitForEnds = 30_s;

@@ -17,17 +17,19 @@
 
 namespace assize::scenarios {
 
-/// The highest leader epoch that a worker knows for each output partition. The worker commits this
-/// "checkpoint" as the metadata of its input offsets.
+/// The highest leader epoch that a pipeline worker knows for each output partition. The worker
+/// commits this "checkpoint" as the metadata of its input offsets.
 ///
-/// The next owner of an input partition restores its state from the outputs, so it must read all of
-/// them. The checkpoint lets it detect a broker that is out of date. A broker may be missing
-/// outputs if it knows fewer partitions than the checkpoint, or leads in a lower epoch.
+/// The next owner of an input partition must read all outputs to restore its state. That worker
+/// uses the checkpoint to detect a broker that is out of date. A broker may be missing outputs if
+/// it knows fewer partitions than the checkpoint, or if its leader epoch is lower.
 class OutputEpochs {
 public:
-    /// Both overloads add partitions and raise epochs. They never lower an epoch.
+    /// Raises the stored epoch of a partition to `epoch`, and adds the partition if it is new.
+    /// Never lowers an epoch.
     void raise(std::size_t partition, std::optional<model::LeaderEpoch> epoch);
-    /// `text` must come from to_text(). Parsing stops at the first invalid character.
+    /// Raises the epochs to the values in `text`, which must come from to_text(). Parsing stops at
+    /// the first invalid character.
     void raise(std::string_view text);
 
     /// Returns true if this object has every partition of `other`, with an equal or higher epoch.

@@ -26,7 +26,7 @@ struct JournalSend {
     std::string topic;
     std::optional<std::int32_t> partition = std::nullopt;  // If unset, the partitioner chooses.
     std::optional<std::string> key = std::nullopt;
-    /// The text after the send's name in the value. The value is padded with dots.
+    /// The record's value consists of the send's name, this text, and dots as padding.
     std::string text = {};
     std::int32_t value_bytes = 0;  // See SendPlan.
     /// If unset, the producer's clock is used.
@@ -52,8 +52,8 @@ public:
     SendJournal(std::string process, model::config::Acks acks)
         : process_(std::move(process)), acks_(acks) {}
 
-    /// Returns false if the producer rejected the record. The outcome has then already been
-    /// emitted.
+    /// Passes a record to the producer. Returns false if the producer rejected the record. In that
+    /// case, the event for the failed send has already been emitted.
     bool send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
               Done done = {});
     /// Emits an unknown outcome for each send that was in progress before the process restarted.
@@ -74,7 +74,8 @@ private:
 
     const std::string process_;
     const model::config::Acks acks_;
-    /// The partition of each send in progress, by send number. Empty if no partition was chosen.
+    /// The partition of each send in progress, by send number. The string is empty if no partition
+    /// was chosen.
     std::map<std::int64_t, std::string> open_;
     std::int64_t acknowledged_ = 0;
 };

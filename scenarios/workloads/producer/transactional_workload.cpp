@@ -27,7 +27,8 @@ bool TransactionalWorkload::is_done() const {
     return !has_work() && !is_writing_ && journal_.is_idle();
 }
 
-/// The time includes the calls that begin and end the transaction.
+/// Returns the longest time that a send can take, including the calls that begin and end its
+/// transaction.
 sim::Duration TransactionalWorkload::longest_send() const {
     return config_.max_block * 2 + config_.delivery_timeout + config_.request_timeout;
 }

@@ -48,7 +48,8 @@ void add_partly_fed(const ProducerPlan& producer, const checkers::state::Sends& 
     }
     for (; rest.peek(); rest.pop()) {
         topics.insert(rest.peek()->topic);
-        // A rule has only one topic, and it can generate very many records.
+        // If the sends are generated (see SendRule), they all go to the same topic. Stop after the
+        // first send, because there can be very many.
         if (producer.rule) break;
     }
 }
@@ -142,7 +143,8 @@ void AppEvidence::on_report(const Input& input) {
     const auto news = static_cast<ReportNews>(input.detail);
     if (news == ReportNews::kTruncated)
         on_damaged(number, "the file has become shorter; expected: it is opened for appending");
-    // With [app], an event for the end of the application has already been emitted.
+    // Emit AppEnded only if the plan has no [app] table. If the plan has this table, the class
+    // Application emits the event.
     if (news == ReportNews::kCommandSucceeded && !plan_) {
         process_.simulation().emit(model::AppEnded{model::AppEnd::kExited, true},
                                    {.changed = sim::Changed::kYes});

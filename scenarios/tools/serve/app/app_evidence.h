@@ -33,7 +33,8 @@ public:
 
     /// Called when a real producer sends a batch. The cluster may lose or delete the batch later.
     void on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view);
-    /// Called for each record of the final read. `send` is the name of the send that wrote it.
+    /// Called for each record that Assize reads back from the cluster at the end of the run. `send`
+    /// is the name of the send that wrote the record.
     void on_final_read(const std::string& topic, std::string_view send,
                        const model::wire::Record& record);
     /// Handles a change of the report file.
@@ -43,7 +44,9 @@ public:
     void on_event(const sim::Event& event) override { router_.on_event(event); }
     bool takes_run(const sim::Event&) override { return true; }
 
-    /// Returns the number of distinct results that the application has sent or reported so far.
+    /// Returns the number of distinct results that the application has produced so far for
+    /// `delivery`. A result is a record in an output topic, or a line in the application's report
+    /// file.
     std::int64_t results_of(const DeliveryPlan& delivery) const;
     std::int64_t accepted() const { return std::ssize(history_.accepted()); }
 

@@ -35,20 +35,23 @@ public:
                  std::function<void(const std::string&)> say)
         : command_(std::move(command)), options_(std::move(options)), say_(std::move(say)) {}
 
-    /// Assigns the real processes that are already running to the copies in a new cluster.
+    /// After a cluster reset, assigns the real processes that are still running to the application
+    /// instances of the new cluster.
     void adopt(const Application& app);
     /// Starts and signals the real processes, so that they match the simulated processes. Called
     /// before the clients receive any output of the simulation.
     void follow(const Application& app);
-    /// Kills each process that has ignored SIGTERM for longer than `grace`. Then returns an input
-    /// for each process that has exited since the last call.
+    /// Kills each process that has ignored SIGTERM for longer than `grace`. Then returns a kAppExit
+    /// input for each process that has exited since the last call.
     std::vector<Input> take_exits(const Application& app, sim::Duration grace);
-    /// Returns the number of the copy that opened the connection, or 0 if no copy opened it.
+    /// Returns the number of the application instance that opened the connection, or 0 if another
+    /// program opened it.
     std::uint8_t copy_at(int descriptor) const;
 
-    /// last_error() returns the last exit with an error. An exit does not count if we caused it
-    /// with a signal. Application::end() tells whether that exit ended the test. forced_stop()
-    /// returns a failure if a process had to be stopped with SIGKILL at the end.
+    /// last_error() returns the most recent process exit that had an error, unless our own
+    /// signal caused the exit. Application::end() tells whether that exit ended the test.
+    ///
+    /// forced_stop() returns a failure if a process had to be stopped with SIGKILL at the end.
     const std::optional<CommandFailure>& last_error() const { return last_error_; }
     const std::optional<CommandFailure>& forced_stop() const { return forced_stop_; }
 
@@ -60,8 +63,8 @@ private:
         bool runs = false;
         bool is_stopped = false;  // True while SIGSTOP has paused the process.
         std::optional<Stopwatch> since_signal;
-        /// The process that opened the last connection of this copy. It is cached to avoid a search
-        /// of all processes.
+        /// The process that opened the last connection of this application instance. The process id
+        /// is cached to avoid a search of all processes.
         mutable pid_t last_client = 0;
     };
     void start(RealCopy& real, const AppCopy& copy);

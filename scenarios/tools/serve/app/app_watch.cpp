@@ -17,8 +17,9 @@ namespace assize::scenarios::serve {
 namespace {
 
 constexpr sim::Duration kBetweenLooks = sim::Duration::milliseconds(50);
-/// The minimum time without output before the application counts as finished. We wait longer if
-/// some input has no commits, because records may still be waiting in a client's buffer.
+/// The minimum time without output before the application counts as finished. The longer time
+/// applies if the application reads a topic without a consumer group. No committed offsets show its
+/// progress then, and records may still be waiting in a client's buffer.
 constexpr sim::Duration kQuietAfterCommits = sim::Duration::seconds(1);
 constexpr sim::Duration kQuietWithoutCommits = sim::Duration::seconds(5);
 
@@ -61,8 +62,9 @@ void add_partition(AppPosition& position, const RealClients& clients,
                    const model::TopicPartition& name, const monitor::PartitionStatus& partition) {
     const model::Offset end = partition.high_watermark.value_or(model::Offset(INT64_MAX));
     if (partition.log_start == end) return;
-    // A commit may stop before the end of the log, because markers and aborted records can follow
-    // the last record, and no client commits their offsets.
+    // `enough` is the offset that a group must commit to be finished. This offset can be lower than
+    // the end of the log, because clients do not commit past trailing transaction markers and
+    // aborted records.
     model::Offset enough = end;
     bool is_fetched = false;
     bool has_begun = false;
@@ -112,10 +114,9 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
     return position;
 }
 
-/// Returns true if more results are expected from the application. For each delivery guarantee that
-/// allows no loss, the function compares the number of results with the number of inputs. It does
-/// not count inputs that a group reads, because the group's commits already show whether they are
-/// finished.
+/// Returns true if the application has produced fewer results than it has received inputs, for any
+/// delivery guarantee that allows no loss. Input topics that a consumer group reads are not
+/// counted, because the group's commits already show whether they are finished.
 bool owes_results(const RealClients& clients, const AppPosition& position) {
     const auto inputs_of = [&](const DeliveryPlan& each) -> std::int64_t {
         if (each.guarantee == DeliveryGuarantee::kAtMostOnce) return 0;
@@ -205,7 +206,8 @@ std::optional<Input> AppWatch::look() {
     if (position.has_fetched && has_more) return std::nullopt;
     if (!until_caught_up || !position.has_fetched || is_unsettled)
         return Application::input_of({kNoProgress, false});
-    // An open transaction may belong to a crashed copy. Only the transaction timeout ends it.
+    // The work may be incomplete here. For example, a crashed application instance may have left a
+    // transaction open, which only the transaction timeout ends.
     const bool is_complete = is_done && !has_work;
     return Application::input_of({is_complete ? kCaughtUp : kIdle, is_complete});
 }
@@ -221,8 +223,8 @@ void AppWatch::note_outputs(bool is_disturbed) {
         busy_at_ = now;
         output_at_ = now;
     }
-    // Also measure the wait for the first output as a pause. The time that the first output takes
-    // shows how long a later output can take.
+    // The wait for the first output also counts as a pause between outputs, because a later output
+    // may take just as long.
     if (outputs == 0 && !output_at_) output_at_ = now;
     if (is_disturbed) output_at_.reset();
 }

@@ -17,8 +17,9 @@ public:
     AppWatch(const RealClients& clients, const LiveSource& source)
         : clients_(clients), source_(source) {}
 
-    /// Returns the next input to apply, if any. The input is kAppEnd, or kHeal if all remaining
-    /// faults have no duration. Call this method often, until the application has ended.
+    /// Checks whether the test should end, and returns a kAppEnd input if so. If the application
+    /// has caught up and only faults without a duration are still active, returns a kHeal input to
+    /// end these faults. Call this method often, until the application has ended.
     std::optional<Input> look();
 
 private:
@@ -36,7 +37,8 @@ private:
     sim::Instant may_recover_from_ = clients_.began();
     std::int64_t outputs_ = 0;
     std::int64_t faults_begun_ = 0;
-    /// The time of the last output. Cleared by a disturbance.
+    /// The time of the application's last output. The time is cleared during a disturbance such as
+    /// a fault or a rebalance, so that the resulting delay does not count for `longest_pause_`.
     std::optional<sim::Instant> output_at_;
     sim::Duration longest_pause_ = sim::Duration::zero();  // The longest time between two outputs.
 };

@@ -10,7 +10,8 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-/// The pause before the first restart of a copy. The pause doubles with each restart.
+/// The pause before the first restart of an application instance. The pause doubles with each
+/// restart.
 constexpr sim::Duration kFirstPauseOfCopy = sim::Duration::milliseconds(500);
 constexpr int kRestartsOfCopyMost = 4;
 
@@ -18,7 +19,8 @@ constexpr int kRestartsOfCopyMost = 4;
 
 void AppCopy::run(sim::Fiber& fiber) {
     exited.wait_until(fiber, sim::Deadline::never(), [this] { return life.has_exited; });
-    // The last requests of a program can still be in transit after the program has exited.
+    // Wait until the connections have ended, because the last requests of the program can still be
+    // in transit after it has exited.
     while (gateway.has_connections_of(number)) fiber.sleep(sim::Duration::milliseconds(1));
 }
 
@@ -68,7 +70,8 @@ void Application::on_exit(AppCopy& copy, int status) {
     copy.process->incarnation().emit(model::AppExited{status, copy.life.is_signalled},
                                      {.changed = sim::Changed::kYes});
     copy.exited.notify_all();
-    // A fault shut the copy down, and the same fault will restart it.
+    // If a fault shut this application instance down, do not restart it here. The fault will
+    // restart it.
     if (copy.life.is_signalled) return;
     if (status == 0) {
         copy.is_finished = true;
@@ -80,7 +83,8 @@ void Application::on_exit(AppCopy& copy, int status) {
     sim::Simulation& simulation = world_.simulation();
     const sim::Duration pause = kFirstPauseOfCopy * (1 << copy.restarts++);
     simulation.at(simulation.now() + pause, [this, &copy] {
-        // The simulated process may still be alive, because its connections linger.
+        // The simulated process may still be waiting for its connections to end. Kill it before the
+        // restart.
         if (copy.life.has_exited) copy.process->crash();
         faults_.revive(copy.process->name());
     });

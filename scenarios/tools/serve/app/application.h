@@ -25,12 +25,12 @@ struct AppCopy final : Workload {
     /// Returns true if the real process should be running.
     bool runs() const { return process->alive() && !life.has_exited; }
 
-    const std::uint8_t number;  // Copies are numbered from 1.
+    const std::uint8_t number;  // The number of this application instance, counted from 1.
     const Gateway& gateway;
     sim::Process* process = nullptr;
-    /// The state of the copy since its latest start.
+    /// The state of this application instance since its latest start.
     struct Life {
-        bool has_sent = false;  // True once the copy has sent a request.
+        bool has_sent = false;  // True once the instance has sent a request.
         bool is_signalled = false;
         bool has_exited = false;
     } life;
@@ -40,12 +40,12 @@ struct AppCopy final : Workload {
     sim::Condition exited;
 };
 
-/// Owns and supervises the simulated copies of the application. Like a service manager, it restarts
-/// a copy that exits with an error. Before the first fault has started, it does not restart any
-/// copy.
+/// Owns and supervises the simulated instances (AppCopy) of the user's application. Like a service
+/// manager, it restarts an instance that exits with an error. If an instance exits with an error
+/// before the first fault has started, the test fails instead.
 class Application final : private sim::TraceSubscriber {
 public:
-    /// Adds the copies to the world, and starts them.
+    /// Adds the instances of the application to `world`, and starts them.
     /// Requires: the plan has an application. This object outlives the simulation, and the
     /// arguments stay valid as long as the simulation runs.
     Application(World& world, FaultDriver& faults, const Gateway& gateway);
@@ -57,9 +57,10 @@ public:
     const std::deque<AppCopy>& copies() const { return copies_; }
     /// Returns how the test of the application ended, or std::nullopt while the test is running.
     const std::optional<model::AppEnded>& end() const { return end_; }
-    /// Returns the most recent time at which any copy started.
+    /// Returns the most recent time at which any instance of the application started.
     sim::Instant started_at() const { return started_at_; }
-    /// Returns the number of outputs that the application has reported so far.
+    /// Returns the number of `accepted` and `processed` lines that the application has written to
+    /// its report file so far.
     std::int64_t reported() const { return reported_; }
 
 private:

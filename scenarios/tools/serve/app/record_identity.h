@@ -9,9 +9,9 @@
 
 namespace assize::scenarios::serve {
 
-/// Converts arbitrary bytes to a short text in printable ASCII. Unprintable bytes are escaped. A
-/// long text is shortened and gets a 64-bit hash as its suffix, so that different identities stay
-/// different.
+/// Converts the bytes that identify a record to a short text in printable ASCII. Unprintable bytes
+/// are escaped. A long text is shortened and gets a 64-bit hash as its suffix, so that different
+/// records still get different texts.
 std::string printable_identity(std::string_view bytes);
 
 /// Returns the printable identity of a record, taken from the part that `plan` names. Returns

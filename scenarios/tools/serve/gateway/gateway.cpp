@@ -145,8 +145,8 @@ void Gateway::open(const Input& input) {
         link.credentials = {certificate_in(input.frame), *issuers};
         if (link.credentials.certificate) link.credentials.certificate->issuer = issuers->front();
     }
-    // The connection of an application copy runs in a fiber of that copy, so that it is paused and
-    // killed together with the copy.
+    // If an application instance opened the connection, run the connection in a fiber of that
+    // instance. A fault that pauses or kills the instance then also affects the connection.
     std::optional<sim::FiberHandle> of_copy;
     if (link.copy != 0) of_copy = owner.spawn([this, &link](sim::Fiber& its) { own(its, link); });
     process_.spawn([this, &link, socket, of_copy](sim::Fiber& fiber) {
@@ -180,7 +180,8 @@ void Gateway::drop(SocketId socket, DropReason reason) {
     dropped_ += 1;
     process_.incarnation().emit(ClientDropped{socket, reason}, {.changed = sim::Changed::kYes});
     if (const auto failure = login_failure_of(reason)) {
-        // The event has port 0, because no simulated connection exists.
+        // Report port 0 as the client's port, because the TLS handshake failed before a simulated
+        // connection was opened.
         const char* detail =
             reason == DropReason::kRefusedByClient ? "real TLS of the client" : "real TLS";
         process_.incarnation().emit(
@@ -277,7 +278,8 @@ void Gateway::pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::M
         model::zookeeper::decode_xid(frame.slice(model::wire::kFramePrefixSize)) ==
             model::zookeeper::kEventXid;
     if (is_watch_event) return;
-    // An unexpected response is possible if a fault has corrupted a request with acks=0.
+    // A response can arrive although no request is waiting for one. This happens if a fault has
+    // corrupted a request with acks=0.
     if (link.unanswered.empty()) return;
     const std::shared_ptr<Request> request = std::move(link.unanswered.front());
     link.unanswered.pop_front();

@@ -22,12 +22,14 @@ namespace assize::scenarios::serve {
 /// A listener for real clients. It belongs to a simulated broker or to a simulated ZooKeeper
 /// server.
 struct ServedListener {
-    std::optional<model::BrokerId> broker;  // Empty for a ZooKeeper server.
+    /// The broker's id, or std::nullopt for a ZooKeeper server.
+    std::optional<model::BrokerId> broker;
     sim::Address address;
     std::size_t request_bytes_max;  // socket.request.max.bytes, or jute.maxbuffer for ZooKeeper.
-    /// The certificate issuers that the simulated broker trusts. Real TLS has already verified a
-    /// client's certificate, so the gateway gives the certificate the first of these issuers. Empty
-    /// if the listener does not use TLS.
+    /// The certificate issuers that the simulated broker trusts, or std::nullopt if the listener
+    /// does not use TLS. The real TLS handshake has already verified a client's certificate. The
+    /// gateway therefore sets its issuer to the first of these issuers, so that the simulated
+    /// broker trusts it too.
     std::optional<std::vector<std::string>> tls_issuers = std::nullopt;
     bool listens = true;
 };
@@ -83,11 +85,11 @@ private:
     struct Request {
         Exchange exchange;
         std::size_t size;
-        std::vector<std::byte> frame;  // Empty once the request has been sent.
+        std::vector<std::byte> frame;  // The request's bytes. They are released after sending.
     };
     struct Link {
         SocketId socket = 0;
-        std::uint8_t copy = 0;  // See Input::copy.
+        std::uint8_t copy = 0;  // The number of the application instance. See Input::copy.
         const ServedListener* listener = nullptr;
         model::security::Credentials credentials;
         std::deque<std::shared_ptr<Request>> unsent;
@@ -114,8 +116,8 @@ private:
     void own(sim::Fiber& fiber, Link& link);
     sim::NetworkError carry(sim::Fiber& fiber, Link& link);
     void send_all(sim::Fiber& fiber, Link& link, sim::Connection& connection);
-    /// Emits an event for a message of an application copy, so that faults which wait for this
-    /// message can start.
+    /// Emits an event for a request or response of an application instance, so that a fault that
+    /// waits for this message can start.
     void announce(sim::Fiber& fiber, const Link& link, const Exchange& exchange,
                   model::MessageSide side);
     void pass_on(Link& link, model::wire::Bytes frame, std::optional<sim::MessageId> message);

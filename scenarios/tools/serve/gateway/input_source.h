@@ -9,9 +9,10 @@ namespace assize::scenarios::serve {
 
 /// The source of a session's inputs, which is either real sockets or a recording.
 ///
-/// Two rules make a replay exact. First, an input at time t is applied after all events at time t.
-/// The call of run_until() that applies the input must have a `limit` later than t. Second, inputs
-/// with the same time are applied together, without running the simulation in between.
+/// A replay is exact only if every source meets two conditions. First, an input at time t is
+/// applied after all events at time t, by a call of run_until() whose `limit` is later than t.
+/// Second, inputs with the same time are applied together, without running the simulation in
+/// between.
 class InputSource {
 public:
     virtual ~InputSource() = default;
@@ -36,7 +37,8 @@ private:
     void advance();
 
     std::function<std::optional<Input>()> read_;
-    std::optional<Input> next_ = Input{Input::Kind::kOpen};  // Empty after the last input.
+    /// The next input to apply, or std::nullopt after the last input.
+    std::optional<Input> next_ = Input{Input::Kind::kOpen};
 };
 
 }  // namespace assize::scenarios::serve

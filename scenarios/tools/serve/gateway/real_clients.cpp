@@ -99,8 +99,8 @@ void RealClients::run_until(sim::Instant limit) {
 
 void RealClients::close() {
     source_.on_end();
-    // Save the status of the faults here too. A limit can end the run before the session ends, and
-    // the fault driver does not outlive the run.
+    // Save the status of the faults, because the fault driver does not outlive the run. The status
+    // is normally saved when the session ends, but a limit can end the run before that.
     last_faults_ = faults();
     faults_ = nullptr;
 }
@@ -113,8 +113,9 @@ bool RealClients::has_fed_all() const {
 
 // --- Faults.
 
-/// Executes a command. An invalid command is ignored. It can only come from a damaged recording,
-/// because a live session records only valid commands.
+/// Applies an input that concerns faults, the application or the stopping of clients. An invalid
+/// input is ignored. Such an input can only come from a damaged recording, because a live session
+/// records only valid inputs.
 void RealClients::obey(const Input& command) {
     if (command.kind == Input::Kind::kStop) {
         using enum ClientProgress::Command;

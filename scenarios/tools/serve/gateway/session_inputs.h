@@ -17,31 +17,33 @@ namespace assize::scenarios::serve {
 /// The number of a real connection, from 1.
 using SocketId = std::uint32_t;
 
-/// The kind of update about the report file (ASSIZE_REPORT). The file has new lines, or it was
-/// truncated, or it is complete because COMMAND has exited with code 0.
+/// The ways in which the application's report file (ASSIZE_REPORT) can change. The file has new
+/// lines, or it was truncated, or it is complete because the user's command has exited with code 0.
 enum class ReportNews : std::uint8_t { kLines, kTruncated, kCommandSucceeded };
 
 /// An action of a real client, or a command of the user. Inputs are the only way in which the
 /// outside world affects the simulation.
 struct Input {
     enum class Kind : std::uint8_t {
-        /// A client connected. `detail` is the index of the port. `frame` is the client's
-        /// certificate, or empty.
+        /// A client connected. `detail` is the index of the port. The field `frame` is reused for
+        /// the client's certificate, and is empty if the client has no certificate.
         kOpen,
         kFrame,  // A client sent a complete request.
         kClose,  // The client closed the connection.
         kDrop,   // We dropped the connection. `detail` is a DropReason.
         kEnd,    // The session ended.
-        /// The user added a fault. `frame` is a [[fault]] as JSON. It contains no passwords and no
-        /// random targets.
+        /// The user added a fault. `frame` contains the [[fault]] table as JSON. The table contains
+        /// no passwords and no random targets.
         kAddFault,
-        kEndFault,  // The user ended a fault. `socket` is reused for its number, counted from 0.
+        /// The user ended a fault. The field `socket` is reused for the fault's number, counted
+        /// from 0.
+        kEndFault,
         kHeal,
         /// The clients are about to be stopped. The field `socket` is reused for a timeout in
         /// virtual milliseconds. A client counts as stuck if it has made no progress for that long.
         /// `detail` is 1 if the user's command is still running.
         kStop,
-        kAppExit,  // A copy of the application exited. `detail` is its exit status.
+        kAppExit,  // An instance of the application exited. `detail` is its exit status.
         /// The test of the application ended. `detail` is a model::AppEnd. The field `socket` is
         /// reused as a flag, which is 1 if the application completed its work.
         kAppEnd,
@@ -52,10 +54,10 @@ struct Input {
     Kind kind;
     SocketId socket = 0;
     std::uint8_t detail = 0;
-    model::wire::Bytes frame = {};  // Includes the size prefix.
+    model::wire::Bytes frame = {};  // For kFrame, the request with its size prefix.
     sim::Instant at = sim::Instant::origin();
-    /// The number of the application's copy, counted from 1. With kOpen, 0 means that another
-    /// program opened the connection.
+    /// The number of the application instance, counted from 1. For kOpen, the value is 0 if a
+    /// program other than the application opened the connection.
     std::uint8_t copy = 0;
     bool operator==(const Input&) const = default;
 };

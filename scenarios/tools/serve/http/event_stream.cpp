@@ -23,8 +23,8 @@ std::string event_text(std::string_view name, std::string_view data) {
     return fmt::format("event: {}\ndata: {}\n\n", name, data);
 }
 
-/// Returns the overall result and the violated guarantees of a verdict. Unlike the other parts of a
-/// verdict, these do not change with each record.
+/// Returns the overall result and the violated guarantees of a verdict, as JSON. The other parts of
+/// the verdict are left out, because they change with each record.
 std::string outcome_of(const Json& verdict) {
     Json violated = Json::array();
     for (const Json& each : verdict.at("properties")) {

@@ -31,8 +31,9 @@ private:
     bool has_ended_ = false;
     std::int64_t resets_ = 0;
     std::uint64_t last_event_ = 0;
-    std::string verdict_;                     // The outcome of the verdict that was sent last.
-    std::optional<Stopwatch> since_verdict_;  // Empty before the first verdict.
+    std::string verdict_;  // The outcome of the verdict that was sent last.
+    /// The time since a verdict was last sent, or std::nullopt if no verdict has been sent yet.
+    std::optional<Stopwatch> since_verdict_;
 };
 
 }  // namespace assize::scenarios::http

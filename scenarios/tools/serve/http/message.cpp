@@ -17,7 +17,8 @@ Reply error_reply(int status, std::string_view text, std::string_view field) {
 sim::Result<Json, Reply> parse_body(std::string_view body) {
     constexpr int kDepthMax = 16;  // Limited because values are read recursively.
     if (body.empty()) return Json::object();
-    // The last key at each nesting level. The key is empty for an array.
+    // The path to the value that is being parsed, for error messages. It has one key for each
+    // nesting level. An array has an empty string as its key.
     std::vector<std::string> keys;
     const auto refusal = [&](std::string_view text) {
         std::erase(keys, "");
@@ -38,7 +39,8 @@ sim::Result<Json, Reply> parse_body(std::string_view body) {
             return refusal(fmt::format("expected a JSON object, not this {}", value.type_name()));
     } catch (const Json::exception& error) {
         constexpr std::size_t kShownBytesMax = 300;
-        // The text starts with a prefix such as "[json.exception.parse_error.101] ".
+        // The message starts with a prefix such as "[json.exception.parse_error.101] ", which is
+        // removed below.
         const std::string_view what = error.what();
         if (!is_too_deep)
             return refusal(

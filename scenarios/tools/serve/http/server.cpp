@@ -245,7 +245,8 @@ std::size_t visitors_allowed() {
 class HttpProtocol final : private httplib::Server {
 public:
     HttpProtocol(const Access& access, const Api& api) : access_(access), api_(api) {
-        // The library sends streamed responses only if it seems to have a server socket.
+        // Set a dummy server socket, because cpp-httplib does not send streamed responses without
+        // one.
         svr_sock_ = 0;
         set_keep_alive_max_count(1'000'000);
         set_default_headers({{"Content-Security-Policy", kContentPolicy},
@@ -279,7 +280,8 @@ public:
         current_visitor = &visitor;
         visitor.is_at_end_of_request = false;
         bool closes = false;
-        // Without Content-Length, the library would read a body until the connection ends.
+        // Add a missing Content-Length header. Without this header, cpp-httplib would read a body
+        // until the connection ends.
         const auto add_length = [](httplib::Request& in) {
             if (!in.has_header("Content-Length")) in.set_header("Content-Length", "0");
         };
@@ -337,7 +339,9 @@ private:
             if (auto socket = port_.accept()) {
                 admit(std::move(*socket));
             } else if (is_waiting && !is_ending_) {
-                poll(nullptr, 0, kCleanUpMs);  // The process has run out of file descriptors.
+                // accept() failed because the process has run out of file descriptors. Sleep before
+                // trying again.
+                poll(nullptr, 0, kCleanUpMs);
             }
         }
         visitors_.clear();

@@ -29,13 +29,15 @@ class LiveReport {
 public:
     using Event = reports::LiveEvent;
     using Summarize = std::function<reports::RunSummary(const RunResult&)>;
-    /// A function that adds to a verdict the results that the checkers cannot see.
+    /// A function that completes a verdict with results that do not come from the checkers, such as
+    /// rejected requests.
     using Complete = std::function<void(checkers::Verdict&)>;
 
     /// If computing a verdict took time t, the verdict stays cached for kPauseFactor * t.
     static constexpr std::int64_t kPauseFactor = 30;
-    /// Above this number of acknowledged and delivered records, Freshness::kRecent updates only
-    /// losses and invariants, so that it never blocks the simulation for long.
+    /// Once more records than this have been acknowledged and delivered, Freshness::kRecent no
+    /// longer recomputes the whole verdict, because that would block the simulation for too long.
+    /// It then updates only the results for lost records and invariants.
     static constexpr std::int64_t kRecentRecordsMost = 100'000;
 
     LiveReport(Summarize summarize, Complete complete)
@@ -51,8 +53,8 @@ public:
     std::string verdict(Freshness freshness);
     /// Returns the key events after the event with the id `after`, and all spans and plots.
     std::string timeline(std::uint64_t after) const;
-    /// Returns only the key events that timeline() would return. This is cheap if there are no new
-    /// events.
+    /// Returns the same events as timeline(), but without the spans and plots. The call is cheap if
+    /// there are no new events.
     std::vector<Event> events_after(std::uint64_t after) const {
         return reports::live_events(*timeline_, after);
     }
@@ -66,7 +68,7 @@ private:
 
         // The last verdict that was computed from all records.
         std::optional<checkers::VerdictSoFar> searched = std::nullopt;
-        std::int64_t searched_at_ns = 0;  // Virtual time.
+        std::int64_t searched_at_ns = 0;  // The virtual time at which `searched` was computed.
         std::int64_t search_due_ns = 0;
     };
 

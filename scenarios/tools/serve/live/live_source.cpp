@@ -42,7 +42,8 @@ void LiveSource::on_ready(Gateway& gateway) {
     behind_most_ = 0_ns;
     sockets_.deliver(gateway);  // This makes the ports listen again after a reset.
     options_.on_ready();
-    // By default, Linux lets each sleep last up to 50 us longer than requested.
+    // Make sleeps more precise. By default, Linux lets each sleep last up to 50 us longer than
+    // requested.
     prctl(PR_SET_TIMERSLACK, 1UL);
     set_pace({.speed = pace_.speed, .is_paused = std::exchange(options_.starts_paused, false)});
 }
@@ -134,7 +135,8 @@ bool LiveSource::has_to_end(sim::Instant now) {
     if (is_resetting_) return true;
     if (!over_since_) {
         if (options_.is_over()) over_since_ = now;
-        // Record kStop first, before the signal causes any connection to close.
+        // Record the kStop input now, before the clients are signalled to stop and close their
+        // connections.
         if (!is_stopping_ && options_.is_stopping()) {
             is_stopping_ = true;
             const auto ms =

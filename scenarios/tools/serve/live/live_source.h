@@ -38,14 +38,16 @@ struct LiveSourceOptions {
     std::function<std::vector<Input>()> poll;
     /// Called each time the simulation has run, before the clients receive its outputs.
     std::function<void()> on_turn;
-    std::function<std::uint8_t(int)> copy_at;  // See Sockets.
-    /// Returns the changes of the report file. The argument is normally false, and the call
-    /// precedes the requests of each turn. The argument is true at the end of the session.
+    /// Takes the descriptor of a new connection, and returns the number of the application instance
+    /// that opened it.
+    std::function<std::uint8_t(int)> copy_at;
+    /// Returns the changes of the application's report file. It is called with false before each
+    /// round of client requests is applied. It is called with true at the end of the session.
     std::function<std::vector<Input>(bool)> take_report;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;
-    /// Called with true before the mailbox jobs run, and with false afterwards. The jobs can take a
-    /// long time.
+    /// Called with true before the mailbox jobs run, and with false afterwards. The session uses
+    /// this callback to pause the detection of stuck runs, because the jobs can take a long time.
     std::function<void(bool)> on_jobs;
 };
 
@@ -74,7 +76,7 @@ public:
     // --- These methods are called by mailbox jobs.
 
     /// Records an input and applies it. Afterwards, the clock advances by one nanosecond even if it
-    /// is paused.
+    /// is paused, because InputSource::run_until() must advance past each applied input.
     void enter(Input input);
     /// Returns the number of turns so far. In each turn, the simulation runs and its outputs are
     /// delivered.

@@ -18,7 +18,9 @@ struct Mailbox::Shared {
     struct Posted {
         Job job;
         bool is_abandoned = false;
-        std::optional<bool> is_done = std::nullopt;  // Empty while the job is in `jobs`.
+        /// True if the job has finished, and false if it was dropped. The value is std::nullopt
+        /// while the job is still in `jobs`.
+        std::optional<bool> is_done = std::nullopt;
         std::condition_variable ended = {};
 
         void end(bool done) {

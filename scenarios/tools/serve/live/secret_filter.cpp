@@ -40,8 +40,8 @@ std::string salt_with(const SessionSecrets::Salting& salting, std::string_view p
     return security::salted_password(mechanism, password, salt, iterations);
 }
 
-/// Hides the secrets in a SASL/PLAIN token, which has the form "authzid NUL user NUL password". If
-/// the token is malformed, only its number of parts is preserved.
+/// Hides the secrets in a SASL/PLAIN token, which has the form "authzid NUL user NUL password". A
+/// malformed token is replaced with a placeholder that is malformed too.
 std::string hide_plain(std::string_view token, SessionSecrets& secrets) {
     const auto separators = std::ranges::count(token, '\0');
     if (separators != 2) {
@@ -167,9 +167,9 @@ wire::Bytes SecretFilter::on_request(const wire::Bytes& frame) {
     }
     if (safe) return *safe;
     wire::RequestHeader rest = *header;
-    // A client may send a SASL token where a request is expected. We would then parse the secret as
-    // a request header, but its API version would be unknown. So if the version is unknown, remove
-    // the other fields of the header.
+    // If the API version is unknown, remove the other fields of the header, because they may
+    // contain a secret. This happens if a client sends a SASL token where a request is expected,
+    // and we parse the token as a request header.
     if (!is_known(key, header->api_version)) rest = {key, header->api_version, 0, std::nullopt};
     wire::Writer writer(encoded_size(rest));
     encode(rest, writer);
@@ -253,6 +253,7 @@ wire::Bytes SecretFilter::on_response(const wire::Bytes& frame) {
     return wire::Bytes(wire::encode_response(asked.correlation_id, asked.api_version, *response));
 }
 
+/// Translates a SASL token from the broker into the token to send to the real client.
 /// Requires: the broker has accepted the client's token.
 std::string SecretFilter::on_server_token(std::string_view token) {
     const bool is_scram = dialogue_->mechanism != security::Mechanism::kPlain;

@@ -15,7 +15,8 @@
 
 namespace assize::scenarios::serve {
 
-/// The real secrets of a session. They come from the plan, or clients have set them later.
+/// The real secrets of a session. These are the passwords from the plan, and the passwords that
+/// clients set during the session.
 class SessionSecrets {
 public:
     explicit SessionSecrets(Secrets passwords, std::set<std::string> users = {})
@@ -66,7 +67,7 @@ public:
     /// filter keeps at most the header.
     /// Requires: waits() is false.
     model::wire::Bytes on_request(const model::wire::Bytes& frame);
-    /// Returns the translated frame to send to the client.
+    /// Translates a response of the simulated broker into the frame to send to the real client.
     model::wire::Bytes on_response(const model::wire::Bytes& frame);
 
     /// True if a SASL request has no response yet.

@@ -129,8 +129,8 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         if (is_locked && settings.contains(opener)) blamed = opener;
         return sim::Failure(blamed + ": " + store.error());
     }
-    // OpenSSL has opened the key in the PKCS#12 file with the password of the store. So if
-    // ssl.key.password is a different password, it must be wrong.
+    // OpenSSL has already decrypted the private key in the PKCS#12 file with the password of the
+    // store. If ssl.key.password differs from that password, then ssl.key.password is wrong.
     if (const std::string own = secret("ssl.key.password");
         has_key && !own.empty() && own != password) {
         return sim::Failure("ssl.key.password: it does not open the key in " + origin +
@@ -144,8 +144,8 @@ sim::Result<TlsContext, std::string> SessionSecurity::tls_of(
     const std::string& host) {
     KeyStore own = TRY(store_of(settings, "ssl.keystore"));
     KeyStore trusted = TRY(store_of(settings, "ssl.truststore"));
-    // Clients trust the certificates of both stores, because the root certificate may be missing
-    // from the keystore. The truststore usually contains it.
+    // Make clients trust the certificates of both the keystore and the truststore. The root
+    // certificate may be missing from the keystore, but the truststore usually contains it.
     for (const KeyStore* store : {&own, &trusted}) {
         if (!own.key) break;
         auto& all = for_clients_.certificates;

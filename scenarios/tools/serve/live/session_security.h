@@ -26,9 +26,10 @@ public:
     /// Returns true if every port requires a password or a certificate.
     bool authenticates_all() const { return authenticates_all_; }
 
-    /// Writes client configuration files to a new folder, and returns the folder. It contains
-    /// ca.pem, and java.properties and librdkafka.properties for the operator, who is a super user.
-    /// The files of other users are in users/NAME. Returns null if the session has no security.
+    /// Writes client configuration files to a new folder, and returns the folder. The folder
+    /// contains ca.pem, java.properties and librdkafka.properties. These settings log in as the
+    /// administrator, who is a super user. The files of other users are in users/NAME. Returns null
+    /// if the session has no security.
     /// Fails: a file cannot be written. The message has the file name and the system error.
     sim::Result<PrivateFolder, std::string> write_client_config(
         const std::string& bootstrap_servers) const;

@@ -20,7 +20,8 @@ namespace assize::scenarios::serve {
 /// The security settings of a listener that apply to its real port.
 struct PortSecurity {
     TlsContext tls = nullptr;
-    /// The value of `sasl.server.max.receive.size`. Empty if the listener does not use SASL.
+    /// The value of `sasl.server.max.receive.size`, or std::nullopt if the listener does not use
+    /// SASL.
     std::optional<std::size_t> bytes_before_login = std::nullopt;
 };
 
@@ -41,8 +42,9 @@ struct SocketSecurity {
 /// frames that it sees contain no secrets.
 class Sockets {
 public:
-    /// Takes one port for each listener of the gateway.
-    /// `copy_at` returns Input::copy for the descriptor of a new connection.
+    /// `ports` has one port for each listener of the gateway. `copy_at` takes the descriptor of a
+    /// new connection, and returns the number of the application instance that opened it (see
+    /// Input::copy).
     Sockets(std::vector<ListeningPort> ports, SocketSecurity security,
             std::function<std::uint8_t(int)> copy_at);
 
@@ -68,8 +70,9 @@ private:
     struct Client {
         ClientSocket socket;
         std::uint8_t port;
-        std::optional<SecretFilter> filter;  // Empty for a ZooKeeper connection.
-        /// The deadline of the TLS handshake. Empty once the connection is open in the gateway.
+        std::optional<SecretFilter> filter;  // ZooKeeper connections have no filter.
+        /// The deadline of the TLS handshake. The deadline is cleared once the connection has been
+        /// passed to the gateway.
         std::optional<sim::Instant> opens_by;
         std::uint8_t copy;
 

@@ -12,7 +12,8 @@ namespace assize::scenarios::serve {
 namespace {
 
 sim::WallInstant instant_of(const ASN1_TIME* time) {
-    // A 64-bit count of nanoseconds since 1970 overflows in the year 2262.
+    // Treat very late dates as "never", because a 64-bit count of nanoseconds since 1970 overflows
+    // in the year 2262.
     constexpr std::int64_t kDaysMax = 100'000;
     const std::unique_ptr<ASN1_TIME, decltype(&ASN1_TIME_free)> origin(ASN1_TIME_set(nullptr, 0),
                                                                        ASN1_TIME_free);

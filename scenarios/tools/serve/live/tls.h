@@ -47,8 +47,8 @@ public:
     bool is_established() const { return is_established_; }
     /// Returns true if the client has closed the TLS session cleanly.
     bool has_ended() const { return has_ended_; }
-    /// Returns the client's verified certificate, without its issuer and host names. Returns
-    /// std::nullopt if the client has no verified certificate.
+    /// Returns the client's verified certificate, or std::nullopt if the client has no such
+    /// certificate. The issuer and the host names are not filled in.
     std::optional<model::security::Certificate> client_certificate() const;
 
     struct Failure {

@@ -41,7 +41,7 @@ constexpr auto kStepApis = std::to_array<wire::ApiKey>({
     wire::ApiKey::kLeaveGroup,
 });
 
-/// A copy of the application counts as still reading if it has fetched within this time.
+/// An application instance counts as still reading if it has fetched within this time.
 constexpr sim::Duration kFetchPause = sim::Duration::seconds(10);
 
 /// Decodes the request and passes it to `visit`, if it is valid and its type is one of `Requests`.
@@ -137,8 +137,8 @@ void ClientActivity::on_step(std::int32_t copy, wire::ApiKey api) {
     if (!is_first) pairs_[{std::exchange(last->second, api), api}] += 1;
 }
 
-/// Returns the account of the request's transactional id, and records the sender as the current
-/// client of that id. Returns null if the request has no transactional id.
+/// Returns the object that tracks the request's transactional id, and records the sender as the
+/// current client of that id. Returns null if the request has no transactional id.
 TransactionAccount* ClientActivity::transactions_of(const ActivityNote& note) {
     if (note.transactional_id.empty()) return nullptr;
     TransactionAccount& account = transactions_[note.transactional_id];
@@ -191,7 +191,8 @@ void ClientActivity::on_produced(const ActivityNote& note, const ProducedBatch& 
     }
     Producer& producer = producers_[{origin.copy, origin.client}];
     if (account || producer.last_request != note.number) return;
-    // A retry is certain only for an idempotent producer. Other producers may have retries=0.
+    // Expect the producer to retry. Only an idempotent producer is certain to retry, because other
+    // producers may have retries=0.
     producer.retry = {.what = fmt::format("never sent its records for {} again after {}",
                                           batch.partition, to_string(batch.error)),
                       .key = fmt::format("produce {}", note.number),
@@ -223,9 +224,9 @@ void ClientActivity::on_event(const sim::Event& event) {
         if (over->reason != model::AppEnd::kNoProgress && over->reason != model::AppEnd::kIdle) {
             return;
         }
-        // The application's timeout has expired. Unfinished work now counts as stuck if it is older
-        // than half of the time without progress. The full time would be too strict, because the
-        // stuck work may have started after the last progress.
+        // The application has made no progress for too long. Work counts as stuck if it has been
+        // unfinished for more than half of that period. Requiring the whole period would miss work
+        // that started after the last progress.
         progress_.stop(now.at, progress_.stalled_for(now.at) / 2, ClientProgress::Command::kRuns);
     } else {
         reading_.on_event(event, trace_);
@@ -242,8 +243,8 @@ void ClientActivity::observe(const World& world) {
     for (const auto& [id, account] : transactions_) {
         auto work = account.unfinished(id);
         if (!work) continue;
-        // An open transaction is not necessarily stuck while the copy still fetches. A pipeline
-        // that waits for input may commit only at its next checkpoint.
+        // An open transaction is not necessarily stuck while its application instance still
+        // fetches. A stream processor that waits for input may commit only at its next checkpoint.
         const auto fetched = last_fetch_.find(work->origin.copy);
         work->is_certain = !account.is_open() || fetched == last_fetch_.end() ||
                            now - fetched->second > kFetchPause;
@@ -294,7 +295,7 @@ void ClientActivity::add_to(checkers::Verdict& verdict, checkers::Promise of_pro
                            "real clients", progress.name, ""});
     }
     verdict.properties.push_back(progress);
-    // Give only the first advice, because some clients use a new transactional id for each
+    // Give advice for at most one transactional id, because some clients use a new id for each
     // transaction.
     for (const auto& [id, account] : transactions_) {
         const auto advice = account.advice(id, transaction_timeout_max);

@@ -55,10 +55,12 @@ public:
 
     // --- These methods are called by the session.
 
-    /// Inspects the current state of the cluster.
+    /// Passes the unfinished work of the clients and the health of the cluster to the progress
+    /// checker.
     /// Requires: the caller is not a fiber.
     void observe(const World& world);
-    /// Stops the tracking, because the clients do not cause the cluster's later events.
+    /// Stops the tracking at the end of the session. Events after that point are not caused by the
+    /// clients.
     void finish() { is_finished_ = true; }
 
     ClientProgress& progress() { return progress_; }
@@ -84,7 +86,7 @@ private:
     ClientProgress progress_;
     ReadingAccount reading_{progress_};
     std::map<std::string, TransactionAccount, std::less<>> transactions_;
-    /// Keyed by application copy and client name.
+    /// Keyed by the number of the application instance and the client's name.
     std::map<std::pair<std::int32_t, std::string>, Producer> producers_;
     bool is_finished_ = false;
 
@@ -94,8 +96,8 @@ private:
     std::map<model::wire::ApiKey, std::int64_t> requests_;
     std::map<model::wire::ApiKey, std::int64_t> steps_;
     std::map<std::pair<model::wire::ApiKey, model::wire::ApiKey>, std::int64_t> pairs_;
-    std::map<std::int32_t, model::wire::ApiKey> last_step_;  // Keyed by application copy.
-    std::map<std::int32_t, sim::Instant> last_fetch_;        // Keyed by application copy.
+    std::map<std::int32_t, model::wire::ApiKey> last_step_;  // Keyed by application instance.
+    std::map<std::int32_t, sim::Instant> last_fetch_;        // Keyed by application instance.
     std::set<std::string> read_;
     std::set<std::string> written_;
 };

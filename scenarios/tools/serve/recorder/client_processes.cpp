@@ -8,10 +8,12 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-constexpr std::size_t kClientNamesMax = 2'000;  // All ids beyond this limit share one name.
+/// The maximum number of distinct client names. All further client ids share one name.
+constexpr std::size_t kClientNamesMax = 2'000;
 constexpr std::size_t kClientProcessesMax = 10'000;
 constexpr std::size_t kClientNameBytesMax = 24;
-/// The length of the suffix that is kept. It fits "Thread-1-producer" in Kafka Streams ids.
+/// When a long client id is shortened, this many bytes at its end are kept. That is enough for
+/// "Thread-1-producer" at the end of a Kafka Streams client id.
 constexpr std::size_t kClientNameEndBytes = 17;
 
 /// Converts a client id to a name that is safe to print. The name never looks like the name of a

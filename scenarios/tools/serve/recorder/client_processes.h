@@ -24,13 +24,13 @@ public:
     /// Reserves the name of a simulated client, so that no real client gets this name.
     void reserve(const std::string& name) { reserved_.insert(name); }
 
-    /// Returns the first process of a client id.
+    /// Returns the first of the simulated processes that represent the clients with this client id.
     sim::Incarnation of(std::string_view client_id) { return nth(client(client_id), 0); }
-    /// add_producer() returns a process of this client id that has no producer yet. add_consumer()
-    /// does the same for a consumer.
+    /// These methods return a simulated process to represent a new producer or a new consumer with
+    /// this client id. Each process represents at most one producer and one consumer.
     sim::Incarnation add_producer(std::string_view client_id);
     sim::Incarnation add_consumer(std::string_view client_id);
-    /// Returns the client id of one of these processes.
+    /// Returns the client id that the simulated process with this name represents.
     const std::string& id_of(const std::string& process) const {
         return clients_.at(process.substr(0, process.find('.'))).id;
     }
@@ -40,7 +40,7 @@ public:
 
     /// Returns true if no more producers may be added.
     bool is_full() const;
-    /// Ends all processes cleanly.
+    /// Ends all simulated processes that represent real clients, without a crash.
     void end();
 
 private:

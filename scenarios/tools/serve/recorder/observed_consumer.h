@@ -25,14 +25,16 @@ public:
                      const RecordNames& names, const TopicNames& topics)
         : incarnation_(incarnation), setup_(std::move(setup)), names_(names), topics_(topics) {}
 
-    /// Records a fetch, and returns a list of offset ranges. The list starts with an empty range at
-    /// each requested offset. The ranges that the response covers follow.
+    /// Records a fetch, and returns a list of offset ranges. The list starts with the requested
+    /// offsets, each as a range of length zero. The offset ranges that the response covers come
+    /// after them.
     std::vector<FetchedRange> on_fetched(model::BrokerId broker,
                                          const model::wire::FetchRequest& request,
                                          const model::wire::FetchResponse& response);
 
     const sim::Incarnation& incarnation() const { return incarnation_; }
-    /// The setup lists the topics from which the consumer has received records.
+    /// Returns the description of this consumer for the checkers. It lists the topics from which
+    /// the consumer has received records.
     const checkers::ConsumerSetup& setup() const { return setup_; }
     std::int64_t delivered() const { return delivered_; }
     /// Returns the offset after the last record that the consumer has received from the partition,

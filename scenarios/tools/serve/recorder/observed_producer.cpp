@@ -197,8 +197,8 @@ void ObservedProducer::invoke(SendRuns::Run run, const ObservedBatch& batch,
                           {sizes.begin(), sizes.end()},
                           {keys.begin(), keys.end()}});
     }
-    // Split the run, because one sim::EventRun must contain either only tombstones or no
-    // tombstones.
+    // Emit tombstones and other records in separate groups, because one sim::EventRun cannot
+    // contain both.
     for (std::size_t first = run.index, count = 0; first < end; first += count) {
         count = 1;
         while (first + count < end && is_null(first + count) == is_null(first)) ++count;

@@ -35,14 +35,15 @@ public:
     /// Returns the number of the transaction that a new record belongs to. Numbers start at 1.
     std::int64_t join(const model::wire::ProducerStamp& stamp);
 
-    /// Called for each attempt to send a batch, if the version of the Produce request opens
-    /// transactions implicitly.
+    /// Called for each attempt to send a batch, but only for Produce versions in which the request
+    /// itself opens the transaction (KIP-890).
     void on_attempt(const ObservedBatch& batch);
     /// One of these methods is called with the result of each attempt. A lost response counts as a
     /// failure.
     void on_acknowledged(const ObservedBatch& batch);
     void on_failed(const ObservedBatch& batch);
-    /// Removes and returns the abandoned sends of the transaction in `epoch`, keyed by send number.
+    /// Removes and returns the failed sends that the client did not retry in the transaction of
+    /// `epoch` (see "abandoned" in the class comment). The result is keyed by send number.
     std::map<std::int64_t, const ObservedBatch*> take_abandoned(std::int64_t epoch);
 
     /// An EndTxn request.
@@ -52,7 +53,7 @@ public:
         std::int64_t transaction = 0;
     };
     /// Called for an EndTxn request. Returns `ending` with its `transaction` filled in, or
-    /// std::nullopt if no record is waiting for this EndTxn.
+    /// std::nullopt if no transaction with records is open in the request's epoch.
     std::optional<Ending> begin_to_end(Ending ending);
     void on_ended(const Ending& ending);
 
@@ -62,13 +63,15 @@ private:
     struct Open {
         std::int64_t number;
         bool is_ending = false;
-        /// True once a batch was acknowledged. From then on, the client needs an EndTxn to abort.
+        /// True once a batch of this transaction was acknowledged. From then on, the client cannot
+        /// abort the transaction without sending an EndTxn request.
         bool has_acknowledged = false;
         // The attempts that are in flight before the first acknowledgement.
         std::vector<const ObservedBatch*> in_flight = {};
-        /// The attempts that failed while other attempts were in flight.
+        /// The batches whose attempt failed while other batches were still in flight.
         std::vector<const ObservedBatch*> failed = {};
-        std::map<std::int64_t, const ObservedBatch*> abandoned = {};  // Keyed by send number.
+        /// The failed sends that the client has not retried, keyed by send number.
+        std::map<std::int64_t, const ObservedBatch*> abandoned = {};
     };
     Open* transaction_of(const ObservedBatch& batch);
     template <class Fact>
@@ -82,11 +85,12 @@ private:
     std::int64_t count_ = 0;
 };
 
-/// Whether producers keep an entry for each send. standalone_plan() needs these entries.
+/// Whether each ObservedProducer keeps a list of all its sends. standalone_plan() needs these
+/// lists.
 enum class SendList : std::uint8_t {
     kNone,
     kKept,
-    /// The entries are kept until the session has more than kListedSendsOfLiveSession sends.
+    /// The lists are kept until the session has more than kListedSendsOfLiveSession sends.
     kWhileShort,
 };
 inline constexpr std::int64_t kListedSendsOfLiveSession = 200'000;
@@ -99,7 +103,7 @@ class ObservedProducer {
 public:
     /// A group of sends that started together.
     struct Sends {
-        const ObservedBatch* batch;  // The batch of their first attempt.
+        const ObservedBatch* batch;  // The batch in which these records were first sent.
         sim::Instant at;
         std::vector<std::int32_t> value_bytes;         // See SentRecords::value_bytes.
         std::vector<std::optional<std::string>> keys;  // See SentRecords::keys.
@@ -121,13 +125,13 @@ public:
     /// Records a failed attempt. The sends stay open, because the producer may retry.
     /// Requires: `error` is a string literal.
     void on_failed(const ObservedBatch& batch, std::string_view error);
-    /// Called when the producer aborts. After an abort, librdkafka reuses the sequence numbers of
-    /// failed sends for new records.
+    /// Called when the producer aborts a transaction. Forgets the sequence numbers of failed sends,
+    /// because librdkafka reuses these numbers for new records after an abort.
     void on_abort();
     /// Called before a commit. Ends the abandoned sends (see ObservedTransactions) with an unknown
     /// outcome. This tells the checkers that the commit does not have to include these sends.
     void on_commit(std::int64_t epoch);
-    /// Ends the open sends with an unknown outcome.
+    /// Emits an unknown outcome for each send that has not ended yet.
     void finish();
     void drop_send_list() {
         list_ = SendList::kNone;
@@ -173,13 +177,15 @@ private:
     SendList list_;
     std::vector<Sends> sends_;
     std::vector<const ObservedBatch*> batches_;
-    std::vector<bool> is_invoked_;  // Indexed by send number. False if the number is only reserved.
+    /// Indexed by send number. An entry is false if the number is reserved for a record that has
+    /// not been seen yet.
+    std::vector<bool> is_invoked_;
     std::vector<bool> has_ended_;
     std::int64_t acknowledged_ = 0;
-    /// The error of the last attempt of each open send.
+    /// The error of the last attempt of each send that has not ended, keyed by send number.
     std::map<std::int64_t, std::string_view> errors_;
     std::string value_;
-    /// How many numbers on_sent() has written into batches to make them distinct.
+    /// The number of batches that on_sent() has modified to give them distinct checksums.
     std::int32_t marks_ = 0;
 };
 

@@ -80,9 +80,9 @@ void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) 
         group->members.erase(std::string(left->member));
     } else if (const auto* commit = of_real(event.as<model::OffsetCommitted>())) {
         const std::string partition(commit->partition);
-        // A commit without a member id normally comes from an admin tool. But if the group has
-        // never had a member, its consumers use manual assignment, and their commits have no member
-        // id either.
+        // Decide whether the group's own consumers made the commit. A commit without a member id
+        // normally comes from an admin tool. But if the group has never had a member, its consumers
+        // use manual assignment, and their commits have no member id either.
         const bool is_own = commit->member.empty() ? group->summary.members_most == 0 &&
                                                          !readers_of(*group, partition).empty()
                                                    : group->members.contains(commit->member);
@@ -146,10 +146,10 @@ void ReadingAccount::on_commit(Group& group, const std::string& partition, std::
     offsets = not_fetched(group, partition, offsets).without(partitions_[partition].no_records);
     for (const auto& [begin, end] : offsets.ranges()) group.unfetched[partition].add(begin, end);
 
-    // If a copy of the application writes in transactions, it should also commit its offsets in
-    // these transactions. Count the commits that it makes outside of them. Do not count a consumer
-    // that reads the transactions' output, or a Kafka Connect sink, because neither takes part in
-    // the transactions.
+    // If an application instance writes in transactions, it should also commit its offsets in these
+    // transactions. Count the commits that it makes outside of them. Do not count a consumer that
+    // reads the transactions' output, or a Kafka Connect sink, because neither takes part in the
+    // transactions.
     const Writes& writes = transactional_writes_[group.origin.copy];
     const bool is_beside = by == CommitBy::kConsumer && writes.last > group.advanced.at &&
                            !writes.partitions.contains(partition) &&
@@ -296,8 +296,8 @@ std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
                                    "positions, as Flink does",
                                    name)});
     }
-    // These records do not count as skipped, because the group may be meant to start at the end of
-    // the log.
+    // Warn about records before the offset at which a group started. These records do not count as
+    // skipped, because the user may want the group to start at the end of the log.
     for (const auto& [name, group] : groups_) {
         const std::int64_t records = group.summary.before_start;
         if (records == 0) continue;

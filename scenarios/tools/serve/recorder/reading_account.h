@@ -39,8 +39,8 @@ public:
     void on_transactional_write(std::int32_t copy, const std::string& partition, sim::Instant now);
     void on_event(const sim::Event& event, const sim::Trace& trace);
 
-    /// Records the members and the lag of the groups, and returns the unfinished work of all
-    /// readers.
+    /// Records the members and the lag of the groups, and returns the work that the consuming
+    /// clients have not finished.
     /// Requires: the caller is not a fiber.
     std::vector<UnfinishedWork> observe(const World& world);
 
@@ -52,7 +52,7 @@ public:
     std::int64_t passed() const { return passed_; }
 
 private:
-    /// The application copy and the client name.
+    /// The number of the application instance, and the client's name.
     using Client = std::pair<std::int32_t, std::string>;
     /// The state of one client that reads one partition.
     struct Reader {
@@ -62,17 +62,19 @@ private:
         std::int64_t position = 0;
         std::int64_t last_end = 0;  // The end offset of the last response that had records.
         std::int64_t highest = 0;
-        /// The highest offset that the reader has reached since it returned to `went_back`.
+        /// The highest offset that the reader has reached since it rewound to `went_back`.
         std::int64_t reached = 0;
-        /// The earlier offset to which the reader last returned.
+        /// The offset to which the reader last rewound on its current connection.
         std::optional<std::int64_t> went_back = {};
-        /// The last time at which the reader returned to `went_back` again.
+        /// The last time at which the reader rewound to the same offset as in its previous rewind.
+        /// Repeated rewinds indicate a loop.
         std::optional<Moment> repeated = {};
         Moment advanced = {};
     };
     struct Partition {
         std::map<Client, Reader> readers;
-        /// The offsets of markers, and the offsets that compaction or retention may have removed.
+        /// The offsets at which a consumer may find no record. They hold transaction markers, or
+        /// compaction or retention may have removed their records.
         OffsetRanges no_records;
     };
     struct Group {
@@ -109,7 +111,7 @@ private:
     std::map<std::string, Partition> partitions_;
     std::map<std::string, Group, std::less<>> groups_;
     std::map<Client, std::set<std::string>> groups_of_;
-    std::map<std::int32_t, Writes> transactional_writes_;  // Keyed by application copy.
+    std::map<std::int32_t, Writes> transactional_writes_;  // Keyed by application instance.
     std::int64_t passed_ = 0;
 };
 

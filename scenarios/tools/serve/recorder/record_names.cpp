@@ -21,7 +21,7 @@ std::string_view text_of_bytes(const Bytes& bytes) {
     return {reinterpret_cast<const char*>(bytes.data()), bytes.size()};
 }
 
-/// The argument can be a Record or a RecordView.
+/// Returns the fingerprint of a Record or a RecordView.
 template <class Record>
 Fingerprint fingerprint_of_any(const Record& record) {
     std::uint64_t hash = 0;

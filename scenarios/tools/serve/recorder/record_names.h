@@ -55,7 +55,7 @@ private:
 class SendRuns {
 public:
     struct Run {
-        std::size_t index;  // The index in the batch of the run's first record.
+        std::size_t index;  // The position of this range's first record within the batch.
         std::int64_t begin;
         std::int64_t end;
         bool operator==(const Run&) const = default;
@@ -77,16 +77,17 @@ struct ObservedBatch {
     model::TopicPartition partition;
     std::uint64_t first_record = 0;  // The index of the first record in Fingerprints.
     SendRuns sends = {};
-    /// Empty if the batch has no sequence number.
+    /// The producer epoch, or std::nullopt if the batch has no sequence number.
     std::optional<model::ProducerEpoch> epoch = std::nullopt;
     std::uint64_t number = 0;  // The position of this batch among the batches of its producer.
     std::uint32_t attempts = 0;
 };
 
-/// Maps each record in a log to the send that wrote it. Real records can be equal, so the content
-/// alone is not enough. Instead, we look up the batch that a leader wrote at the record's offset,
-/// and then verify the content.
-/// The class stores one entry for each batch, and another entry each time a leader writes the
+/// Maps each record in a log to the send that wrote it. Different real records can have equal
+/// content, so the content alone does not identify the send. Instead, we look up the batch that a
+/// leader wrote at the record's offset, and then verify the content.
+///
+/// Memory use grows by one entry for each batch, and by another entry each time a leader writes the
 /// batch.
 class RecordNames {
 public:
@@ -101,25 +102,27 @@ public:
     /// The value is "unknown" if no leader wrote this content at this offset.
     model::wire::Record labelled(const model::TopicPartition& partition,
                                  const model::wire::Record& record) const;
-    /// Makes labelled() return unknown records unchanged. This is needed for the records of
-    /// simulated producers, whose values already name their sends.
+    /// Makes labelled() return a record unchanged if no real producer sent it. This is needed for
+    /// the records of simulated producers, whose values already contain the names of their sends.
     void keep_other_records() { keeps_other_records_ = true; }
 
 private:
-    /// A batch in the log of a leader.
+    /// One append of a batch to a leader's log. The same batch can be appended several times.
     struct Copy {
         const ObservedBatch* batch;
         std::int64_t base;
         std::int32_t leader_epoch;
         /// The generation of the topic. It is higher if the topic was deleted and created again.
         std::size_t topic;
-        std::size_t number;  // A copy that was written later has a higher number.
+        std::size_t number;  // An append that happened later has a higher number.
 
         std::int64_t end() const { return base + static_cast<std::int64_t>(batch->sends.size()); }
     };
     struct Partition {
         std::map<std::uint32_t, ObservedBatch*> by_crc;
-        /// Each list is sorted by offset, and has no overlaps. A truncation may start a new list.
+        /// All appends to this partition, divided into lists. Each list is sorted by offset, and
+        /// has no overlaps. A new list starts if an append fits at the end of no existing list, for
+        /// example after a log truncation.
         std::vector<std::vector<Copy>> copies;
     };
     const Copy* copy_of(const std::string& partition, const model::wire::Record& record) const;

@@ -140,7 +140,8 @@ ObservedProducer* Recorder::producer_of(const Exchange& exchange,
                                         const wire::ProduceRequest& request,
                                         const wire::RecordBatchView& batch) {
     const auto id = batch.producer_id();
-    // Include the number of the copy, because all copies of an application use the same client ids.
+    // Add the number of the application instance to the name, because all instances use the same
+    // client ids.
     const std::string client =
         exchange.client.process().name() + "/" + std::to_string(exchange.note.origin.copy);
     ObservedProducer*& known =
@@ -180,8 +181,9 @@ void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
 void Recorder::on_end_txn(Exchange& exchange, wire::Reader& body) {
     const auto request = wire::decode<wire::EndTxnRequest>(body, exchange.header->api_version);
     if (!request) return;
-    // An older client gets only the guarantees of transaction version 1, even if the cluster
-    // supports version 2.
+    // If the client uses an old version of EndTxn, check only the guarantees of transaction version
+    // 1. The client does not get the guarantees of version 2 (KIP-890), even if the cluster
+    // supports that version.
     if (exchange.header->api_version < kFirstEndTxnOfVersion2) {
         setup_.transaction_version = std::min(setup_.transaction_version, 1);
     }

@@ -27,7 +27,7 @@ namespace assize::scenarios::serve {
 struct Exchange {
     model::BrokerId broker;
     sim::Incarnation client;
-    /// Empty if the header is invalid.
+    /// The request header, or std::nullopt if the header is invalid.
     std::optional<model::wire::RequestHeader> header = std::nullopt;
     bool has_response = true;
     ActivityNote note = {};
@@ -54,7 +54,7 @@ public:
     Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list);
 
     /// Records a request. This may modify the frame (see ObservedProducer::on_sent()). `copy` is
-    /// the number of the application copy that owns the socket, counted from 1.
+    /// the number of the application instance that owns the socket, counted from 1.
     /// Requires: `frame` starts with its size prefix.
     /// Fails: the reason is kTooManyRecords or kTooManyClients if a limit is exceeded.
     sim::Result<Exchange, DropReason> on_request(model::BrokerId broker, std::span<std::byte> frame,
@@ -104,8 +104,9 @@ private:
     BatchObserver on_batch_;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;
-    /// The key has three parts: the producer id, a name, and acks. The name consists of the
-    /// client's name and the number of its application copy. It is empty if there is a producer id.
+    /// The key has three parts: the producer id, a name, and acks. The name is used only for
+    /// producers without a producer id. It consists of the client's name and the number of its
+    /// application instance.
     std::map<std::tuple<std::int64_t, std::string, int>, ObservedProducer*> producer_of_;
     std::map<std::pair<std::string, bool>, ObservedConsumer*>
         consumer_of_;  // Keyed by name and isolation level.

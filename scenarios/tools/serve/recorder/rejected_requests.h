@@ -19,9 +19,9 @@ namespace assize::scenarios::serve {
 /// stored.
 class RejectedRequests {
 public:
-    /// Records the rejection if it is about an unsupported API or version, and if it names the API
-    /// and version in `header`. They can differ if a fault has corrupted the request. Returns true
-    /// if both conditions hold.
+    /// Records the rejection and returns true, if the broker rejected the API and version in
+    /// `header` as unsupported. Otherwise returns false. The broker may have seen another API or
+    /// version if a fault has corrupted the request.
     bool on_refused(const model::wire::RequestHeader& header, const model::RequestRefused& refusal,
                     sim::EventId event);
     /// Forgets the client's rejections for this API, because the client has found a version that
@@ -30,8 +30,8 @@ public:
 
     /// Returns a sentence for each client id, API and version, in printable ASCII.
     std::vector<std::string> in_words() const;
-    /// If there are rejections, adds the guarantee client.understood as undecided, and updates the
-    /// result of the verdict.
+    /// If any request was rejected, adds the guarantee `client.understood` to the verdict with the
+    /// status "undecided". Then updates the verdict's overall result.
     void add_to(checkers::Verdict& verdict) const;
 
 private:

@@ -54,7 +54,8 @@ std::int64_t SendNumbers::by_content(Failed& failed, std::optional<model::Produc
     const Fingerprint seen = fingerprints_[record];
     const auto found = failed.upper_bound({seen, after});
     if (found == failed.end() || found->first.first != seen) return next_++;
-    // Within one epoch, equal records with different sequence numbers are different sends.
+    // If the send failed in this epoch or a later one, a retry would have kept its sequence number.
+    // This record has another sequence number, so it is a new send with equal content.
     if (epoch && found->second >= epoch) return next_++;
     return failed.extract(found).key().second;
 }
@@ -75,15 +76,16 @@ std::int64_t SendNumbers::by_sequence(Failed& failed, Sequences& known, model::P
         // The content differs, so the producer is reusing the sequence numbers of failed sends.
         next = known.erase(next, known.end());
     }
-    // A gap in the sequence numbers means that earlier records may have been sent on a dead
-    // connection. Reserve numbers for those records, so that they keep their place in the order.
+    // If sequence numbers are missing, the producer may have sent those records on a connection
+    // that was already dead. Reserve send numbers for those records, so that they keep their place
+    // in the order if they arrive later.
     if (const std::int64_t gap = sequence - end_of(known); gap > 0 && gap <= reservable_) {
         insert(known, next, sequence - gap, {gap, next_, std::nullopt});
         next_ += gap;
         reservable_ -= gap;
     }
-    // Send numbers must increase with sequence numbers, so that a retry never looks like a
-    // reordering.
+    // Match only failed sends that come after the last known send. Send numbers must increase with
+    // sequence numbers, or the checkers would mistake a retry for a reordering.
     const Slots last = known.empty() ? Slots{0, 0, std::nullopt} : known.rbegin()->second;
     const std::int64_t number = by_content(failed, epoch, record, last.number + last.count - 1);
     insert(known, next, sequence, {1, number, record});

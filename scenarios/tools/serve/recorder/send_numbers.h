@@ -30,9 +30,9 @@ public:
                 const std::optional<model::wire::ProducerStamp>& stamp);
     /// Called when an attempt to send a non-transactional batch has failed, so a retry may follow.
     void expect_again(const ObservedBatch& batch);
-    /// Frees sequence numbers for reuse. In each partition, it starts at the highest sequence
-    /// number and works backwards. It stops at the first send for which `is_given_up` returns
-    /// false.
+    /// Forgets the latest sequence numbers of each partition, so that the producer can reuse them.
+    /// The method works backwards from the highest sequence number, and stops at the first send for
+    /// which `is_given_up` returns false.
     void free_sequences(const std::function<bool(std::int64_t)>& is_given_up);
 
 private:
@@ -40,11 +40,12 @@ private:
     /// the slots are also consecutive, and so are their fingerprint indexes.
     struct Slots {
         std::int64_t count;
-        std::int64_t number;  // The send number of the first slot.
-        /// The fingerprint index of the first slot. Empty if the records have not been seen yet.
+        std::int64_t number;  // The send number of the first record in this range.
+        /// The index in Fingerprints of the first record in this range. The value is std::nullopt
+        /// if the records have not been seen yet.
         std::optional<std::uint64_t> record;
 
-        /// Returns this range without its first `skipped` slots.
+        /// Returns this range without its first `skipped` sequence numbers.
         Slots after(std::int64_t skipped) const;
     };
     using Stream = std::pair<model::TopicPartition, model::ProducerEpoch>;
@@ -72,10 +73,11 @@ private:
     const Fingerprints& fingerprints_;
     std::map<Stream, Sequences> sequences_;
     std::map<model::TopicPartition, Failed> failed_;
-    std::set<Stream> used_;  // The streams that were used since the last free_sequences().
+    /// The pairs of partition and producer epoch that were used since the last free_sequences().
+    std::set<Stream> used_;
     std::int64_t next_ = 0;
-    /// How many numbers may still be reserved for gaps. This budget grows with the number of
-    /// records.
+    /// How many send numbers may still be reserved for gaps in the sequence numbers. This budget
+    /// grows with the number of records.
     std::int64_t reservable_ = 1'000;
 };
 

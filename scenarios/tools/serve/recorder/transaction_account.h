@@ -50,7 +50,8 @@ private:
         std::string_view outcome = kOpen;
         sim::EventId decided{0};
         std::int64_t records = 0;
-        /// Until the transaction is complete, a new coordinator may decide its outcome again.
+        /// True once the transaction is complete. Before that, the outcome is not final, because a
+        /// new coordinator may decide it again.
         bool is_complete = false;
         bool is_answered = false;
         bool is_refused = false;
@@ -64,7 +65,8 @@ private:
     /// it.
     std::optional<Transaction> previous_;
     checkers::RealTransactions earlier_;
-    /// The longest time that a timed-out transaction would have needed.
+    /// The longest time that the client spent in a transaction that timed out. advice() uses this
+    /// time to propose a higher timeout.
     sim::Duration needed_ = sim::Duration::zero();
 };
 

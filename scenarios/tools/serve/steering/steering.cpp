@@ -66,8 +66,8 @@ std::optional<FieldError> why_impossible(FaultPlan& fault, const World& world) {
         }
         return std::nullopt;
     }
-    // Compare the two sides only for a fault that starts now. For a later fault, the roles (such as
-    // the leader) may change before the fault starts.
+    // Reject a fault whose `to` hosts are all in `from` too. Check this only if the fault starts
+    // now, because a role such as "leader" may move to another host before a later fault starts.
     const auto* time = std::get_if<AtTime>(&fault.begins);
     const auto& sides = references.target_lists;
     if (!time || time->at > sim::Duration::zero() || sides.size() != 2 ||

@@ -51,14 +51,15 @@ struct EndedRun {
     std::string verdict;  // The content of the run's verdict.json.
 };
 
-/// Handles the requests that change the cluster of a session or wait for it. This object outlives
-/// resets. Each change becomes a recorded input. Other requests neither emit nor schedule events.
+/// Handles the HTTP requests that change the cluster of a session or wait for it. Each change is
+/// recorded as an input. Requests that change nothing neither emit nor schedule events. This object
+/// survives cluster resets.
 /// Requires: the request methods and their tasks are called only from jobs of the source's mailbox.
 class Steering final : public sim::TraceSubscriber {
 public:
     using Json = nlohmann::ordered_json;
-    /// A request in progress. The task is called in each turn of the mailbox, and returns
-    /// std::nullopt until the response is known.
+    /// An HTTP request in progress. The task is called each time the mailbox runs its jobs, and
+    /// returns std::nullopt until the response is known.
     using Task = std::function<std::optional<SteeringAnswer>()>;
 
     /// Requires: `source` outlives this object, which outlives all runs.
@@ -66,8 +67,8 @@ public:
 
     // --- Faults. Fault ids start at 1 in each cluster, and the plan's faults come first.
 
-    /// If the change is due immediately, these three requests respond only after its effect has
-    /// reached the clients' sockets.
+    /// If a fault starts or ends immediately, add_fault(), end_fault() and heal() respond only
+    /// after the effect has reached the clients' sockets.
     Task add_fault(const Json& fault);
     Task end_fault(std::int64_t id);
     Task heal();
@@ -95,7 +96,7 @@ public:
     /// Returns the number of clusters before the current cluster.
     std::int64_t resets() const { return resets_; }
 
-    // --- These methods are called by the owner of the runs.
+    // --- These methods are called by SessionLoop, which runs the clusters.
 
     /// Called when a cluster is ready. `plan` does not include the listeners of the session.
     /// Requires: `plan` and `clients` outlive the run.

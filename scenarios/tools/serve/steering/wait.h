@@ -25,8 +25,8 @@ public:
         const nlohmann::ordered_json& request, const RealClients& clients);
     explicit Wait(const RealClients& clients) : clients_(clients) {}
 
-    /// Returns the response, or std::nullopt if the wait continues. Polling uses at most a tenth of
-    /// the real time.
+    /// Returns the response, or std::nullopt if the wait continues. Frequent calls skip the check
+    /// of the condition, so that checking uses at most a tenth of the real time.
     std::optional<SteeringAnswer> poll();
     bool needs_events() const { return watch_.has_value(); }
     /// Requires: needs_events() is true.

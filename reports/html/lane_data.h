@@ -20,8 +20,8 @@ nlohmann::ordered_json periods_data(const TimelineSources& sources);
 /// from the previous entry.
 nlohmann::ordered_json transactions_data(const TimelineSources& sources);
 
-/// Returns the events of the lanes that represent a role, such as a group's coordinator, instead of
-/// a process. Each event index is stored as the difference from the previous index.
+/// Returns the events of the role lanes. A role lane shows a role, such as a group's coordinator,
+/// and not one process. Each event index is stored as the difference from the previous index.
 nlohmann::ordered_json lanes_data(const TimelineSources& sources);
 
 }  // namespace assize::reports

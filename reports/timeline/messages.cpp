@@ -219,8 +219,8 @@ const Message* Messages::cause_by(const CauseRule& rule, std::size_t index) cons
     return last;
 }
 
-// Returns the sender that a message must have in order to cause the event `index`, according to
-// `rule`. Returns std::nullopt if no process can be the sender.
+// `rule` says that a message caused the event `index`. Returns the sender of that message, or
+// std::nullopt if no process can be the sender.
 std::optional<Messages::Sender> Messages::sender_by(const CauseRule& rule,
                                                     std::size_t index) const {
     Sender sender;

@@ -10,7 +10,7 @@
 
 namespace assize::checkers {
 
-/// A reason why a replica's log may differ from the committed records below its log end offset.
+/// A reason why a replica may store other records than the committed ones at the same offsets.
 /// Kafka does not notice the difference, so the replica can join the ISR and be elected.
 struct UndetectedDivergence {
     enum class Cause : std::uint8_t {

@@ -393,8 +393,8 @@ void Logs::inherit_removed(const Partition& partition, Replica& replica, std::in
     }
 }
 
-/// Replaces the batches that we track for a follower below its log start offset with the leader's
-/// batches. The follower does not truncate diverging batches in this range, because the leader no
+/// Copies the leader's batches over the follower's, for the offsets below the follower's log start
+/// offset. The follower does not truncate diverging batches in this range, because the leader no
 /// longer knows their epochs. The divergence is harmless, because no client can read these batches.
 void Logs::replace_deleted(const Partition& partition, Replica& replica) const {
     const Replica* leader = partition.log_of_leader();

@@ -36,8 +36,8 @@ struct CorpusEntry {
     /// Returns which violations count in a run of the plan. All violations count if the failure was
     /// found with --strict.
     Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
-    /// Returns the options that decide whether a run of the plan fails. With these options, a
-    /// violation fails the run even if its cause is the known cause (caveat) that the file records.
+    /// Returns the options that decide whether a run of the plan fails. If the plan file names a
+    /// caveat, these options deny that caveat, so that its violations fail the run.
     AttemptLimits limits() const;
 };
 

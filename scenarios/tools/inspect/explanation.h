@@ -54,8 +54,8 @@ struct ExplainOptions {
     std::function<bool()> interrupted = {};
 };
 
-/// Returns the likelihood of the failure before and after each time in `steps`. The times must be
-/// in ascending order.
+/// Estimates how likely the failure is if the run continues from just before a step, and from just
+/// after it. `steps` has the times of the steps, in ascending order.
 std::vector<Explanation::Step> likelihoods_around(const Plan& plan, const std::string& property,
                                                   const std::vector<sim::Instant>& steps,
                                                   const ExplainOptions& options);

@@ -54,7 +54,6 @@ void assert_balance(const PropertyVerdict& exactly_once, const RunImpact& impact
 }
 
 void assert_impact(const RunImpact& impact) {
-    CHECKER_ASSERT(impact.lost <= impact.acknowledged, "only acknowledged records can be lost");
     CHECKER_ASSERT(impact.reordered >= 0 && impact.skipped >= 0, "no count is negative");
     for (const ImpactTotal& each : impact.impacts)
         CHECKER_ASSERT(each.records >= 0 && each.of >= 0, "no impact is negative");

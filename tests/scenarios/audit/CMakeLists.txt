@@ -16,9 +16,16 @@ assize_test(
 target_compile_definitions(scenarios_audit_test
                            PRIVATE ASSIZE_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")
 
-assize_script_test(audit_command SCRIPT audit_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(audit_command SCRIPT audit_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "Answers.test_a_producer_*"
+                        "Answers.test_containers_*"
+                        "Answers.test_ephemeral_*"
+                        "Answers.test_one_replica_*"
+                        "EveryFile.*")
 assize_script_test(audit_of_the_unknown SCRIPT unknown_test.py LABEL cli ARGUMENTS
-                   $<TARGET_FILE:assize>)
+                   $<TARGET_FILE:assize>
+                   SLOW "*.test_new_topics_are_audited_*"
+                        "*.test_writes_that_stop_*")
 assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL reports ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL serve ARGUMENTS

@@ -10,7 +10,9 @@ assize_test(
   assize_tools
   GTest::gmock)
 
-assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "Catalogue.test_each_caveat_is_the_only_*"
+                        "Catalogue.test_each_open_plan_*")
 assize_script_test(cli SCRIPT cli_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(confirm SCRIPT confirm_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(delays SCRIPT delays_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
@@ -19,16 +21,18 @@ assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENT
 if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND AND MPIEXEC_EXECUTABLE)
   set(mpirun "--mpirun=${MPIEXEC_EXECUTABLE}")
 endif()
-assize_script_test(extreme_values SCRIPT extreme_values_test.py LABEL cli ARGUMENTS
+assize_script_test(extreme_values SCRIPT extreme_values_test.py LABEL cli_slow ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(hunt_command SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
-                   ${mpirun})
+                   ${mpirun}
+                   SLOW "*.test_an_mpi_hunt_runs_the_seeds_of_a_lost_*")
 assize_script_test(invented_errors SCRIPT invented_errors_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(log_in SCRIPT log_in_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(output SCRIPT output_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
-assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "*.test_the_tutorial_*")
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_on SCRIPT run_on_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 if(TARGET assize-run)

@@ -22,5 +22,5 @@ file(GENERATE OUTPUT alone.txt CONTENT "${alone}")
 assize_script_test(
   headers_compile_alone SCRIPT headers.py LABEL house_slow ARGUMENTS
   "${CMAKE_CURRENT_BINARY_DIR}/alone.txt" "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
-set_tests_properties(headers_compile_alone PROPERTIES PROCESSORS 2)
+set_tests_properties(headers_compile_alone PROPERTIES TIMEOUT 1800 PROCESSORS 2)
 assize_script_test(headers_check_finds_missing_includes SCRIPT headers_test.py LABEL house)

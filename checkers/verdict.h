@@ -58,15 +58,16 @@ struct PropertyVerdict {
 
     // If the guarantee is violated or undecided, the next fields describe the first violation or
     // possible violation (the first "case") to the user.
-    /// What went wrong, such as "record p1/41 of orders-0 was acknowledged and then lost".
+    /// A description of the violation, such as "record p1/41 of orders-0 was acknowledged and then
+    /// lost".
     std::string summary = {};
-    /// What should have happened, such as "orders-0@41 = p1/41, readable from 2192.880 ms on".
+    /// The expected state, such as "orders-0@41 = p1/41, readable from 2192.880 ms on".
     std::string expected = {};
-    /// What happened instead, such as "reader-1 read orders-0 up to 57: nothing at 41".
+    /// The observed state, such as "reader-1 read orders-0 up to 57: nothing at 41".
     std::string observed = {};
     /// At most seven events that show how the case happened, in chronological order.
     std::vector<WitnessStep> witness = {};
-    /// What the violation is about, such as ranges of records. Used to select the events of a
+    /// The subjects of the violation, such as ranges of records. They select the events of a
     /// timeline.
     std::vector<SubjectRange> subjects = {};
     std::int64_t cases = 0;  // The total number of cases.

@@ -78,8 +78,9 @@ endfunction()
 #
 # In the preset `release`, compiles the sources of TARGET that are in FOLDERS or their subfolders as
 # one file. Without FOLDERS and GENERATED, the unit takes all sources. A later call takes sources
-# from an earlier one, so a subfolder must be named after its parent. The optimiser takes two thirds
-# of a build, so code that runs once for each run or command gets less of it (docs/adr/0014).
+# from an earlier one, so the call for a subfolder must follow the call for its parent. The
+# optimiser takes two thirds of a build, so code that runs once for each run or command gets less of
+# it (docs/adr/0014).
 #
 # NOT_FOR_RUN leaves the unit out of assize_run_program(), so a first verdict does not wait for it.
 function(assize_unit target name optimisation)

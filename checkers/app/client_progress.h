@@ -78,8 +78,8 @@ private:
     struct Waiting {
         UnfinishedWork work;
         sim::Instant seen_first;
-        /// How long the work had not advanced when stop() was called: in total, and while the
-        /// cluster was healthy.
+        /// The time for which the work had not advanced when stop() was called: in total, and while
+        /// the cluster was healthy.
         sim::Duration idle = sim::Duration::zero();
         sim::Duration idle_while_healthy = sim::Duration::zero();
     };

@@ -153,8 +153,8 @@ struct NodeSetup {
     std::string name;  // The name of the process, such as "broker-1" or "controller-101".
     bool is_broker = true;
     bool is_voter = false;  // True if the node votes in the metadata quorum.
-    /// How far the node's wall clock is ahead at the start of the run, and the clock's drift in
-    /// parts per billion.
+    /// The amount by which the node's wall clock is ahead at the start of the run, and the clock's
+    /// drift in parts per billion.
     sim::Duration clock_ahead = sim::Duration::zero();
     std::int64_t clock_drift_ppb = 0;
     std::string rack = {};  // broker.rack

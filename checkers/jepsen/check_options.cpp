@@ -119,7 +119,7 @@ tl::expected<KafkaContract, ReadError> contract_from(const GivenByKey& given) {
         .read_committed = taking.word("isolation.level", kIsolation, 0) == 1,
         .unclean_leader_election_enable = taking.flag("unclean.leader.election.enable", false),
     };
-    // As in Kafka's producer, idempotence is enabled by default unless another setting conflicts
+    // Kafka's producer enables idempotence by default unless another setting conflicts
     // with it.
     const bool possible =
         contract.acks == KafkaContract::Acks::kAll && contract.retries && in_flight <= 5;

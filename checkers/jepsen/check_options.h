@@ -10,7 +10,8 @@
 
 namespace assize::checkers {
 
-/// How consumers get their partitions: by manual assignment, or by subscribing as a group.
+/// The way in which consumers get their partitions: by manual assignment, or by subscribing as a
+/// group.
 enum class SubVia : std::uint8_t { kAssign, kSubscribe };
 
 /// Whether the order of records in the log also defines an order between their transactions.

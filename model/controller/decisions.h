@@ -52,7 +52,7 @@ ControllerResult<wire::AlterUserScramCredentialsResponse> alter_scram_credential
 
 /// Changes the settings of resources: all changes of a resource, or none. A change of
 /// min.insync.replicas clears the eligible leader replicas (KIP-966).
-/// Codes of a resource: those of check_settings(), and kUnknownServerError for an unknown
+/// A resource gets an error code from check_settings(), or kUnknownServerError for an unknown
 /// operation.
 ControllerResult<wire::IncrementalAlterConfigsResponse> incremental_alter_configs(
     const ClusterView& view, const wire::IncrementalAlterConfigsRequest& request);

@@ -80,7 +80,7 @@ enum class ZabReason : std::uint8_t {
     kInitLimit,          // Discovery or synchronization took longer than initLimit.
     kSyncLimit,          // The leader was silent for syncLimit.
     kQuorumLost,         // The leader has no quorum of followers.
-    kStaleLeader,        // The leader's epoch or history is older than that of a follower.
+    kStaleLeader,        // A follower has a newer epoch or history than the leader.
     kBadPacket,          // A packet was damaged, or out of order.
 };
 ENUM_NAMES(ZabReason);

@@ -16,7 +16,7 @@ constexpr std::uint32_t fingerprint(std::string_view bytes) {
     return static_cast<std::uint32_t>(sim::fact_detail::hash_of_name(bytes) >> 16);
 }
 
-// The numbers of these three are those of Kafka's protocol; `to_string` returns Kafka's names.
+// These three enums use the numbers of Kafka's protocol, and `to_string` returns Kafka's names.
 enum class AclResource : std::int8_t {
     kTopic = 2,
     kGroup,

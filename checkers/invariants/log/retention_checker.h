@@ -24,7 +24,7 @@ struct RetentionTerms {
     std::optional<std::int64_t> ms = std::nullopt;
     /// retention.bytes, or std::nullopt if there is no size limit.
     std::optional<std::int64_t> bytes = std::nullopt;
-    /// How far the broker's wall clock is ahead. Negative if the clock is behind.
+    /// The amount by which the broker's wall clock is ahead. Negative if the clock is behind.
     std::int64_t clock_ahead_ms = 0;
     /// The calendar date at which the run starts, as the time since 1 January 2026.
     sim::Duration date_shift = sim::Duration::zero();
@@ -54,8 +54,8 @@ std::string_view to_string(Deletion::Limit limit);
 /// must be committed, and must exceed the topic's limits. The checker computes the age of records
 /// from their timestamps and the true time, and does not rely on the broker.
 ///
-/// As in Kafka, a broker with a wrong wall clock deletes the records that are due according to that
-/// clock. Such a deletion is not a violation, but the checker records it as early.
+/// A broker with a wrong wall clock deletes the records that are due according to that clock, as
+/// it does in Kafka. Such a deletion is not a violation, but the checker records it as early.
 class RetentionChecker {
 public:
     using Events = EventOf<model::TopicDeleted, model::SegmentDeleted, model::LogStartMoved>;

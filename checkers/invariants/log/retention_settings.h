@@ -50,8 +50,8 @@ private:
     /// The part of the metadata log that a broker has applied.
     struct Applied {
         std::int64_t end = 0;
-        /// How far the broker had applied the metadata log just before it applied its latest change
-        /// of a setting.
+        /// The offset up to which the broker had applied the metadata log just before it applied
+        /// its latest change of a setting.
         std::int64_t end_before = 0;
         sim::Instant changed_at = sim::Instant::origin();
     };

@@ -159,8 +159,8 @@ void Commits::on(const model::OffsetPending& fact, const sim::Event& event) {
 /// `fact`.
 std::optional<Commits::RequestRef> Commits::request_of(OfPartition& commits,
                                                        const model::OffsetPending& fact) const {
-    // How far back we search. The request may not be the last one, because other group members also
-    // send requests.
+    // The number of recent requests to search. The request may not be the last one, because other
+    // group members also send requests.
     constexpr std::size_t kMaxPendingCommits = 100;
     const std::size_t count = commits.requests.size();
     for (std::size_t i = count; i > 0 && count - i < kMaxPendingCommits; --i) {

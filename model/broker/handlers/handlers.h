@@ -36,7 +36,7 @@ wire::OffsetForLeaderEpochResponse on_offset_for_leader_epoch(
     const wire::OffsetForLeaderEpochRequest& request);
 
 /// Returns brokers, topics and leaders from this broker's metadata, which may be stale.
-/// Departs: the controller id is always that of this broker; Kafka returns a random one. All
+/// Departs: the controller id is always this broker's id; Kafka returns a random one. All
 /// brokers forward requests for the controller.
 wire::MetadataResponse on_metadata(sim::Fiber& fiber, BrokerServices& broker,
                                    const rpc::RequestContext& context,

@@ -28,7 +28,7 @@ struct BatchPlace {
 using BatchResult = sim::Result<BatchPlace, SendError>;
 
 /// Result of a batch, shared by the sender and by fibers that wait for its records.
-/// Invariant: set once. The result of a split batch consists of those of its parts.
+/// Invariant: set once. The result of a split batch consists of the results of its parts.
 class BatchOutcome {
 public:
     explicit BatchOutcome(TopicPartition partition) : partition_(std::move(partition)) {}

@@ -101,7 +101,7 @@ private:
 };
 
 /// Encodes a snapshot file: a header record, the records in batches, a footer record (KIP-630).
-/// Offsets in the file begin at 0; the epoch is that of the snapshot.
+/// Offsets in the file start at 0, and the batches have the snapshot's epoch.
 std::vector<std::byte> encode_snapshot(const SnapshotContents& contents, std::int64_t now_ms,
                                        std::int32_t batch_bytes_max);
 

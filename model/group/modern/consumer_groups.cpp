@@ -22,7 +22,7 @@ using DescribedMember = DescribedGroup::Member;
 constexpr std::int8_t kClassicMember = 0;
 constexpr std::int8_t kConsumerMember = 1;
 
-/// Returns the partitions without those of deleted topics.
+/// Returns the partitions whose topics still exist.
 template <class Assignment>
 Assignment described(const TopicPartitions& partitions, const metadata::TopicsImage& topics) {
     Assignment assignment;

@@ -66,7 +66,8 @@ std::vector<WitnessStep> Causes::find_causes_of(const PropertyVerdict& verdict) 
     const sim::EventId impact = impact_of(verdict.witness);
     if (is_about_controllers(verdict)) return causes_among(metadata_.all(), impact);
     auto causes = causes_among(transactions_.all(), impact);
-    return causes.empty() ? causes_among(replication_.about(verdict.subjects), impact) : causes;
+    if (!causes.empty()) return causes;
+    return causes_among(replication_.about(verdict.subjects, impact), impact);
 }
 
 void Causes::explain(std::vector<PropertyVerdict>& properties) const {

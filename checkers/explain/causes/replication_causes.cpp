@@ -18,6 +18,12 @@ void ReplicationCauses::on_event(const Events& event) {
         return;
     }
     if (const auto* changed = event.as<model::PartitionChanged>()) return on(*changed, event.id);
+    if (const auto* deleted = event.as<model::TopicDeleted>()) {
+        for (auto& [name, partition] : partitions_) {
+            if (topic_of(name) == deleted->topic) partition.replicas.clear();
+        }
+        return;
+    }
     if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         return on(*set, event.emitter->process);
     }
@@ -59,24 +65,23 @@ void ReplicationCauses::on_role(const Events& event, Partition& partition) {
 }
 
 void ReplicationCauses::on_log(const Events& event, Partition& partition) {
-    const auto restart = [&](Replica& replica, std::int64_t end) {
+    const auto restart = [&](Replica& replica) {
         replica.process = event.emitter->process;
-        if (end >= std::exchange(replica.log_end, end)) return;
+        const auto& drops = shadows_.events_of(partition.name).drops;
+        if (drops.empty() || drops.back().event != event.id) return;
         replica.shortened = WitnessStep{event.id, "has lost records"};
         replica.has_truncated = false;
     };
     if (const auto* appended = event.as<model::BatchAppended>()) {
-        Replica& replica = partition.replicas[appended->broker];
-        replica.log_end = appended->end;
-        replica.shortened.reset();
+        partition.replicas[appended->broker].shortened.reset();
     } else if (const auto* decided = event.as<model::TruncationDecided>()) {
         on(*decided, event.id, partition);
     } else if (const auto* truncated = event.as<model::LogTruncated>()) {
         on(*truncated, event.id, partition);
     } else if (const auto* loaded = event.as<model::LogLoaded>()) {
-        restart(partition.replicas[loaded->broker], loaded->log_end);
+        restart(partition.replicas[loaded->broker]);
     } else if (const auto* created = event.as<model::LogCreated>()) {
-        restart(partition.replicas[created->broker], created->log_start);
+        restart(partition.replicas[created->broker]);
     }
 }
 
@@ -143,8 +148,7 @@ void ReplicationCauses::on(const model::TruncationDecided& fact, sim::EventId ev
 
 void ReplicationCauses::on(const model::LogTruncated& fact, sim::EventId event,
                            Partition& partition) {
-    Replica& replica = partition.replicas[fact.broker];
-    replica.log_end = fact.to;
+    const Replica& replica = partition.replicas[fact.broker];
     if (!replica.shortened || !replica.has_truncated) return;
     CausalEvent& last = partition.causes.back();
     if (last.effect == replica.shortened->event) last.effect = event;
@@ -185,12 +189,18 @@ void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessI
     }
 }
 
-std::span<const CausalEvent> ReplicationCauses::about(
-    const std::vector<SubjectRange>& subjects) const {
+std::span<const CausalEvent> ReplicationCauses::about(const std::vector<SubjectRange>& subjects,
+                                                      sim::EventId impact) const {
     for (const SubjectRange& subject : subjects) {
         const auto found = partitions_.find(subject.name);
-        if (found == partitions_.end() || found->second.causes.empty()) continue;
-        return found->second.causes;
+        if (found == partitions_.end()) continue;
+        std::span<const CausalEvent> causes = found->second.causes;
+        const auto deletion = shadows_.last_deletion_named(topic_of(subject.name));
+        if (deletion && *deletion < impact) {
+            causes = {std::ranges::upper_bound(causes, *deletion, {}, &CausalEvent::effect),
+                      causes.end()};
+        }
+        if (!causes.empty()) return causes;
     }
     return {};
 }

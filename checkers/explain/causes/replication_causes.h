@@ -32,7 +32,7 @@ public:
                 model::IsrChangeProposed, model::IsrCommitted, model::IsrChangeReverted,
                 model::HighWatermarkMoved, model::PartitionChanged, model::BatchAppended,
                 model::LogTruncated, model::LogLoaded, model::LogCreated, model::MessageSent,
-                model::ConsumerPositionSet, model::TruncationDecided>;
+                model::ConsumerPositionSet, model::TruncationDecided, model::TopicDeleted>;
 
     /// Requires: the arguments outlive this object.
     ReplicationCauses(const sim::Trace& trace, const ProcessHistory& processes,
@@ -41,8 +41,10 @@ public:
 
     void on_event(const Events& event);
 
-    /// Returns the causes of the first partition in `subjects` that has causes.
-    std::span<const CausalEvent> about(const std::vector<SubjectRange>& subjects) const;
+    /// Returns the causes of the first partition in `subjects` that has causes. If the topic was
+    /// deleted before the event `impact`, the causes from before the deletion are left out.
+    std::span<const CausalEvent> about(const std::vector<SubjectRange>& subjects,
+                                       sim::EventId impact) const;
 
 private:
     struct Replica {
@@ -51,7 +53,6 @@ private:
         bool follows = false;
         /// The leader epoch in which the leader counted this replica's last fetch.
         std::int32_t fetched_in = -1;
-        std::int64_t log_end = 0;
         /// The truncation or restart that last shortened the log. Reset when the replica appends
         /// again.
         std::optional<WitnessStep> shortened;

@@ -80,6 +80,20 @@ TEST(Causes, a_smaller_isr_is_a_cause_only_until_its_answer) {
     EXPECT_THAT(commit_without_broker_2(true), testing::ElementsAre("violated here"));
 }
 
+TEST(Causes, a_deleted_topic_does_not_explain_a_violation_in_its_successor) {
+    ToldTrial trial;
+    trial.begin();
+    for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
+    truncate_to_high_watermark(trial, 2);
+    trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ToldTrial::kTopicId});
+    trial.use_topic("second-id");
+    trial.begin();
+    trial.append(1, 0, 0);
+    trial.high_watermark(1, 1);
+    EXPECT_THAT(roles_of(trial.about(Property::kHighWatermark)),
+                testing::ElementsAre("violated here"));
+}
+
 /// Returns the causes of a restart that loses the only record of the metadata log.
 std::vector<CausalEvent> lose_committed_metadata(bool is_synced) {
     ToldTrial trial;

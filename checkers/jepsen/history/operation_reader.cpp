@@ -97,6 +97,12 @@ bool OperationReader::read(const Forms& forms) {
     if (!expect(f, FormKind::kText, "the name of an operation")) return false;
     const auto kind = std::ranges::find(kKindNames, forms.text(f));
     if (!read_group(forms, fields)) return false;
+    // A completion does not have to repeat the group of its invocation.
+    const auto invocation = invocations_.find(process.integer);
+    if (group_ == History::kNoGroup && invocation != invocations_.end() &&
+        invocation->second.is_open) {
+        group_ = invocation->second.group;
+    }
     // A commit without a group is skipped, because we cannot know which group owns its offsets.
     // Other tools record their commits in that way.
     const bool is_read = forms.text(f) != "commit" || group_ != History::kNoGroup;
@@ -353,6 +359,7 @@ bool OperationReader::invoke(const Forms& forms, const Fields& fields, OpKind ki
         time != 0 && !is_nothing(forms[time]) ? std::optional(forms[time].integer) : std::nullopt;
     invocation.position = position_;
     invocation.kind = kind;
+    invocation.group = group_;
     invocation.is_open = true;
     invocation.sent.assign(sent_.begin(), sent_.end());
     invocation.keys.assign(keys_.begin(), keys_.end());
@@ -410,7 +417,8 @@ std::optional<ReadError> OperationReader::finish() {
                       .invoked = invocation.position,
                       .finished = History::kNever,
                       .outcome = Outcome::kInfo,
-                      .kind = invocation.kind},
+                      .kind = invocation.kind,
+                      .group = invocation.group},
                      invocation.sent, {}, invocation.keys, invocation.committed);
     }
     return std::nullopt;

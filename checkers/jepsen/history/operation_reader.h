@@ -114,6 +114,7 @@ private:
         std::optional<std::int64_t> time;
         std::uint32_t position;
         OpKind kind;
+        std::uint32_t group;
         bool is_open;
         std::vector<Sent> sent;
         std::vector<KeyId> keys;

@@ -526,6 +526,12 @@ TEST(Groups, a_message_that_was_committed_and_never_polled_is_lost_to_the_group)
               "none did, and #17 committed offset 14");
 }
 
+TEST(Groups, a_completion_has_the_group_of_its_invocation) {
+    EXPECT_EQ(anomalies(together({{"9 invoke commit {:x 14}" + kOfBilling, "9 ok commit {:x 14}"},
+                                  done("9", "commit", "{:x 11}" + kOfBilling)})),
+              "committed-offset-regress");
+}
+
 TEST(Groups, a_committed_offset_must_not_go_back) {
     EXPECT_EQ(anomalies(together({done("9", "commit", "{:x 14}" + kOfBilling),
                                   done("9", "commit", "{:x 11}" + kOfBilling)})),

@@ -52,7 +52,7 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
     if (known.broker != fact.broker.value()) known = {.broker = fact.broker.value()};
     known.batches += 1;
     if (known.batches <= kBatchesKnownToLogs) return;
-    violations_.add(Invariant::kAtMostFiveInFlight, {std::string(fact.partition)},
+    violations_.add(Invariant::kAtMostFiveInFlight, about_partition(fact.partition),
                     fmt::format("at most {} batches", kBatchesKnownToLogs),
                     fmt::format("{} of producer id {}", known.batches, *fact.producer_id));
 }

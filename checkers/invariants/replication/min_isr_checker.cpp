@@ -30,7 +30,7 @@ void MinIsrChecker::on_event(const Events& event) {
         if (shadows_.last_deletion_named(name)) least = std::min<std::int64_t>(least, 1);
         if (fact.min_isr >= least) return;
         violations_.add(Invariant::kMinIsrAsConfigured,
-                        {fmt::format("{} at {}", log.label, fact.broker.value())},
+                        about_replica(log.label, fact.broker.value()),
                         fmt::format("min.insync.replicas={}", least),
                         fmt::format("a leader that needs {}", fact.min_isr));
     });

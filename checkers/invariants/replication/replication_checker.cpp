@@ -75,7 +75,7 @@ void ReplicationChecker::check_elr(const PartitionShadow& partition,
     const LossOracle::PartitionState& now = *losses_.in_force(partition);
     for (const std::int32_t broker : losses_.required_elr(partition)) {
         if (!before.elr.contains(broker) || now.elr.contains(broker)) continue;
-        violations_.add(Invariant::kReplicaStaysInElr, {partition.label},
+        violations_.add(Invariant::kReplicaStaysInElr, about_partition(partition.label),
                         fmt::format("broker {} to stay in the ELR", broker),
                         fmt::format("ISR [{}] and ELR [{}]", fmt::join(now.isr, ", "),
                                     fmt::join(now.elr, ", ")),

@@ -262,7 +262,7 @@ private:
     const ProcessHistory& processes_;
     const LogDamage& damage_;
     CauseTrackers* trackers_ = nullptr;
-    UncleanRule may_elect_uncleanly_;
+    UncleanRule may_elect_uncleanly_ = [](const auto&) { return true; };
     bool has_elr_ = false;
     bool has_zookeeper_ = false;
     sim::EventId min_isr_changed_at_{0};

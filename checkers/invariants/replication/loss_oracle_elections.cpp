@@ -78,8 +78,7 @@ bool LossOracle::may_elect_last_leader(const PartitionShadow& partition,
 /// Returns true if the configuration allows an unclean election, or if an ElectLeaders request
 /// asked for the election.
 bool LossOracle::is_permitted(const Ghost& ghost, const PartitionState& state) const {
-    return state.by_operator || !may_elect_uncleanly_ ||
-           may_elect_uncleanly_(ghost.partition->label);
+    return state.by_operator || may_elect_uncleanly_(ghost.partition->label);
 }
 
 /// Notes which committed records the leader that `state` names is allowed to be missing.

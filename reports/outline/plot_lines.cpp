@@ -53,10 +53,14 @@ void PlotLines::on_invoked(Client& client, const model::SendInvoked& fact, std::
     if (!sent_) sent_ = line("sends", "sent");
     (*sent_)[step_] += count;
     invoked_ += count;
+    // The latency of a send counts from its first invocation.
+    const std::int64_t first = std::max(fact.send, client.invoked_end), end = fact.send + count;
+    if (end <= first) return;
+    client.invoked_end = end;
     if (!client.sends.empty() && client.sends.rbegin()->second.at_ns == now_ns_) {
-        client.sends.rbegin()->second.open += count;
+        client.sends.rbegin()->second.open += end - first;
     } else {
-        client.sends.emplace_hint(client.sends.end(), fact.send, OpenSends{now_ns_, count});
+        client.sends.emplace_hint(client.sends.end(), first, OpenSends{now_ns_, end - first});
     }
 }
 

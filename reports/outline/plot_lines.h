@@ -73,6 +73,7 @@ private:
     };
     struct Client {
         std::map<std::int64_t, OpenSends> sends;  // Keyed by the number of the first send.
+        std::int64_t invoked_end = 0;             // The highest invoked send, plus one.
         Reader* group = nullptr;
     };
 

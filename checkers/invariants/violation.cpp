@@ -21,8 +21,8 @@ ViolationAbout about_partition(std::string_view partition) {
     return {std::string(partition), std::string(partition)};
 }
 
-ViolationAbout about_replica(const std::string& partition, std::int32_t broker) {
-    return {fmt::format("{} at {}", partition, broker), partition};
+ViolationAbout about_replica(const std::string& partition, model::BrokerId broker) {
+    return {fmt::format("{} at {}", partition, broker.value()), partition};
 }
 
 void Violations::add(Invariant invariant, ViolationAbout about, std::string expected,

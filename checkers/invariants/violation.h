@@ -8,6 +8,7 @@
 
 #include "checkers/invariants/invariant_table.h"
 #include "checkers/verdict.h"
+#include "model/types.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -37,7 +38,7 @@ struct ViolationAbout {
     std::int64_t producer_id = -1;
 };
 ViolationAbout about_partition(std::string_view partition);
-ViolationAbout about_replica(const std::string& partition, std::int32_t broker);
+ViolationAbout about_replica(const std::string& partition, model::BrokerId broker);
 
 /// Collects violations. Keeps at most `kMaxEach` violations for each invariant and partition.
 class Violations {

@@ -121,8 +121,8 @@ void WhiteBox::note_losses_of_quorum(const DiskDamageEvents& event) {
         if (!is_metadata || is_wiped) continue;
         // If the quorum has only one voter, losing unsynced records counts like losing synced
         // records, because that voter commits records before it syncs them.
-        const auto voters = std::ranges::count_if(
-            hit.partition->replicas, [&](const auto& log) { return quorum_.is_voter(log.first); });
+        const auto is_voter = [&](const auto& log) { return quorum_.is_voter(log.first.value()); };
+        const auto voters = std::ranges::count_if(hit.partition->replicas, is_voter);
         if (hit.was_durable || voters == 1) quorum_.lost_synced(hit.broker);
     }
 }

@@ -17,7 +17,8 @@ void observe_all_replicas_lose_data(Observation& seen) {
         const PartitionShadow& logs = *seen.losses().logs_of(partition);
         sim::EventId first_fault = seen.run().last_event();
         for (const auto& [broker, log] : logs.replicas) {
-            const sim::EventId struck(seen.run().white_box().damage().struck_at(logs, broker));
+            const sim::EventId struck(
+                seen.run().white_box().damage().struck_at(logs, broker.value()));
             if (struck != state::kNoEvent) first_fault = std::min(first_fault, struck);
         }
         add_loss_without_leader(

@@ -62,7 +62,7 @@ std::optional<Cause> jump_at_coordinator(const Observation& seen, const std::str
     const PartitionShadow* logs = seen.losses().logs_of(log);
     if (!logs) return std::nullopt;
     for (const auto& [epoch, broker] : logs->leaders) {
-        const std::string name = seen.setup().node_name(broker);
+        const std::string name = seen.setup().node_name(broker.value());
         if (seen.processes().find(name).clock_jumps <= late_by) continue;
         return seen.after_healing(fmt::format(
             "the clock of {} jumped, and {} is measured by the clock of the coordinator", name,

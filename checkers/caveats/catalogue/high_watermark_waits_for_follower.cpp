@@ -22,13 +22,14 @@ void observe_high_watermark_waits_for_follower(Observation& seen) {
         const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
         const PartitionShadow& logs = *seen.losses().logs_of(partition);
         const auto has_all = [&](std::int32_t broker) {
-            return logs.find(broker) && logs.find(broker)->end == leader->end;
+            const ReplicaShadow* log = logs.find(model::BrokerId(broker));
+            return log && log->end == leader->end;
         };
         if (!std::ranges::all_of(state.isr, has_all)) continue;
         const bool has_gone_back =
             seen.processes().find(seen.setup().node_name(*state.leader)).has_clock_gone_back;
         for (const std::int32_t broker : state.replicas) {
-            const ReplicaShadow* follower = logs.find(broker);
+            const ReplicaShadow* follower = logs.find(model::BrokerId(broker));
             if (state.isr.contains(broker) || seen.run().is_running(broker) || !follower ||
                 (follower->end < leader->high_watermark && !has_gone_back))
                 continue;
@@ -37,7 +38,7 @@ void observe_high_watermark_waits_for_follower(Observation& seen) {
                 seen.after_healing(fmt::format(
                     "{} stopped before it joined the ISR of {}, and holds the high watermark at {} "
                     "until the next write",
-                    seen.setup().node_name(broker), partition, leader->high_watermark)));
+                    seen.setup().node_name(broker), partition, leader->high_watermark.value())));
         }
     }
 }

@@ -16,7 +16,8 @@ void observe_ignored_sync(Observation& seen) {
         const UndetectedDivergence* hole = seen.trackers().white_box.divergences.find(
             *seen.losses().logs_of(partition), *seen.losses().in_force(partition)->leader);
         if (!hole || hole->cause != UndetectedDivergence::Cause::kFalseSync ||
-            leader->end > hole->end || !are_followers_stuck_from(seen, partition, hole->from))
+            leader->end.value() > hole->end ||
+            !are_followers_stuck_from(seen, partition, hole->from))
             continue;
         add_impaired(
             seen, partition,
@@ -24,7 +25,7 @@ void observe_ignored_sync(Observation& seen) {
              fmt::format("the disk of the leader of {} ignored syncs and lost power. The leader "
                          "may have no records from offset {} to its log end at offset {}, so "
                          "followers do not reach the log end until the next write",
-                         partition, hole->from, leader->end)});
+                         partition, hole->from, leader->end.value())});
     }
     // A node may be unable to start because it cannot read a file that lost synced data.
     // Source: Kafka, FileQuorumStateStore.readStateFromFile.

@@ -14,14 +14,14 @@ void observe_truncation_into_compacted_gap(Observation& seen) {
     add_divergence(seen, UndetectedDivergence::Cause::kEmptyEnd);
     for (const std::string& partition : seen.run().partitions()) {
         const ReplicaShadow* leader = log_of_leader(seen, partition);
-        const std::int64_t last = leader ? leader->end_of_records_below(leader->end) : 0;
+        const std::int64_t last = leader ? leader->end_of_records_below(leader->end).value() : 0;
         if (!are_followers_stuck_from(seen, partition, last)) continue;
         add_impaired(
             seen, partition,
             seen.after_healing(fmt::format(
                 "the leader of {} was truncated where compaction had left no record. Until the "
                 "next write, followers reach only offset {}, and not the log end at offset {}",
-                partition, last, leader->end)));
+                partition, last, leader->end.value())));
     }
 }
 

@@ -65,10 +65,10 @@ public:
         if (!logs || loss.ended_at) return;
         for (const auto& [epoch, written] : logs->epochs) {
             for (const BatchMark& batch : written.batches) {
-                if (!loss.takes(loss.partition, batch.end() - 1, epoch)) continue;
+                if (!loss.takes(loss.partition, batch.end().value() - 1, epoch.value())) continue;
                 first_write_ = std::min(first_write_, batch.written_at);
                 last_event_ = std::max(last_event_, batch.written_at);
-                end_ = std::max(end_, batch.end());
+                end_ = std::max(end_, batch.end().value());
             }
         }
     }
@@ -345,7 +345,7 @@ void add_low_stable_offset(Observation& seen, UndetectedDivergence::Cause cause)
         const auto* difference = seen.trackers().white_box.divergences.find(
             *seen.losses().logs_of(reader.partition), leader);
         if (!difference || difference->cause != cause ||
-            reader.next > std::max(difference->end, log->log_start))
+            reader.next > std::max(difference->end, log->log_start.value()))
             continue;
         seen.add({Anomaly::kConsumerBehind},
                  {.partition = reader.partition, .client = reader.consumer.name},

@@ -63,19 +63,20 @@ void add_stuck_node(Observation& seen, const std::string& node, const Cause& cau
 
 const ReplicaShadow* log_of_leader(const Observation& seen, std::string_view partition) {
     const LossOracle::PartitionState* state = seen.losses().in_force(partition);
-    return state && state->leader ? seen.losses().logs_of(partition)->find(*state->leader)
-                                  : nullptr;
+    if (!state || !state->leader) return nullptr;
+    return seen.losses().logs_of(partition)->find(model::BrokerId(*state->leader));
 }
 
 bool are_followers_stuck_from(const Observation& seen, std::string_view partition,
                               std::int64_t offset) {
     const ReplicaShadow* leader = log_of_leader(seen, partition);
-    if (!leader || offset >= leader->end) return false;
+    if (!leader || offset >= leader->end.value()) return false;
     const LossOracle::PartitionState& state = *seen.losses().in_force(partition);
     return std::ranges::all_of(state.replicas, [&](std::int32_t broker) {
         if (state.isr.contains(broker) || !seen.run().is_running(broker)) return true;
-        const ReplicaShadow* follower = seen.losses().logs_of(partition)->find(broker);
-        return follower && offset <= follower->end && follower->end < leader->end;
+        const ReplicaShadow* follower =
+            seen.losses().logs_of(partition)->find(model::BrokerId(broker));
+        return follower && offset <= follower->end.value() && follower->end < leader->end;
     });
 }
 

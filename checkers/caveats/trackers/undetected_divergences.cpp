@@ -6,12 +6,11 @@
 namespace assize::checkers {
 
 void UndetectedDivergences::on_log(const LogEvents& event) {
-    with_partition<model::BecameLeader>(
-        shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
-            compare_own_deleted(partition, fact.broker.value(), event.id);
-            compare_compacted(partition, fact.broker.value(), event.id);
-            if (box_.zookeeper()) compare_reused(partition, fact, event.id);
-        });
+    with_partition<model::BecameLeader>(shadows_, event, [&](const auto& fact, const auto& log) {
+        compare_own_deleted(log, fact.broker, event.id);
+        compare_compacted(log, fact.broker, event.id);
+        if (box_.zookeeper()) compare_reused(log, fact, event.id);
+    });
     with_partition<model::LogLoaded>(shadows_, event, [&](const auto& fact, const auto& partition) {
         on_loaded(fact, partition, event.id);
     });
@@ -21,11 +20,11 @@ void UndetectedDivergences::on_log(const LogEvents& event) {
             const ReplicaKey key(partition.number, fact.broker);
             if constexpr (std::is_same_v<F, model::LogStartMoved>) {
                 if (fact.reason != model::LogStartReason::kLeader) return;
-                compare_deleted(partition, fact.broker, fact.to, event.id);
+                compare_deleted(partition, key.second, fact.to, event.id);
             } else if constexpr (std::is_same_v<F, model::LogTruncated>) {
                 const UndetectedDivergence* known = find(partition, fact.broker);
                 if (known && known->from >= fact.to) of_replicas_.erase(key);
-                compare_deleted(partition, fact.broker, fact.to, event.id);
+                compare_deleted(partition, key.second, fact.to, event.id);
             } else {
                 of_replicas_.erase(key);
             }
@@ -36,22 +35,24 @@ void UndetectedDivergences::on_log(const LogEvents& event) {
 /// below the recovery point, so it does not notice if such a segment has lost data.
 void UndetectedDivergences::on_loaded(const model::LogLoaded& fact,
                                       const PartitionShadow& partition, sim::EventId now) {
+    const model::BrokerId broker(fact.broker);
+    const model::Offset end(fact.log_end);
     const auto undone_from = box_.damage().undone_from(partition, fact.broker);
     if (undone_from && *undone_from < fact.log_end) {
-        add(partition, fact.broker, Why::kFalseSync, *undone_from, now);
+        add(partition, broker, Why::kFalseSync, *undone_from, now);
     }
-    const ReplicaShadow* shadow = partition.find(fact.broker);
-    const bool was_emptied = shadow && fact.log_end < std::min(shadow->end, partition.cleaned_end);
+    const ReplicaShadow* shadow = partition.find(broker);
+    const bool was_emptied = shadow && end < std::min(shadow->end, partition.cleaned_end);
     // Compacted offsets are committed, so they may be truncated only after an allowed loss.
     const auto is_allowed = [&](const Loss& loss) {
         return loss.is_legal() && loss.is_in(partition.label);
     };
-    if (was_emptied && shadow->end_of_records_below(shadow->end) <= fact.log_end &&
+    if (was_emptied && shadow->end_of_records_below(shadow->end) <= end &&
         std::ranges::any_of(box_.losses().losses(), is_allowed)) {
-        add(partition, fact.broker, Why::kEmptyEnd, fact.log_end, now);
+        add(partition, broker, Why::kEmptyEnd, fact.log_end, now);
     }
     if (box_.damage().has_other_log(partition, fact.broker, fact.path)) {
-        add(partition, fact.broker, Why::kSecondLog, 0, now);
+        add(partition, broker, Why::kSecondLog, 0, now);
     }
 }
 
@@ -62,7 +63,7 @@ void UndetectedDivergences::on_transaction(const TransactionEvents& event) {
     });
     if (!box_.open_transactions().has_any()) return;
     with_partition<model::TxnMarkerAppended>(shadows_, event, [&](const auto& fact, auto& log) {
-        const ReplicaShadow* replica = log.find(fact.broker);
+        const ReplicaShadow* replica = log.find(model::BrokerId(fact.broker));
         if (const auto epoch = replica ? replica->runs.epoch_at(fact.base) : std::nullopt) {
             markers_[{log.number, fact.producer_id}].try_emplace({fact.base, *epoch},
                                                                  Marker{.written_at = event.at});
@@ -96,14 +97,16 @@ void UndetectedDivergences::note_removable_markers(const model::LogCleaned& fact
 void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact,
                                                 const PartitionShadow& partition,
                                                 sim::EventId now) {
-    const std::int64_t passed = std::min(fact.base, partition.cleaned_end);
+    const std::int64_t passed = std::min(fact.base, partition.cleaned_end.value());
     if (passed <= 0) return;
     const auto was_compacted = [&](const Markers::value_type& marker) {
         const auto& [offset, epoch] = marker.first;
-        const EpochRuns* runs = partition.runs_before_cleaning(offset, offset + 1);
+        const EpochRuns* runs =
+            partition.runs_before_cleaning(model::Offset(offset), model::Offset(offset + 1));
         return marker.second.may_be_removed && runs && runs->epoch_at(offset) == epoch;
     };
-    for (const auto& each : box_.open_transactions().in({partition.number, fact.broker})) {
+    for (const auto& each :
+         box_.open_transactions().in({partition.number, model::BrokerId(fact.broker)})) {
         const auto markers = markers_.find({partition.number, each.producer_id});
         if (!each.is_open() || markers == markers_.end()) continue;
         const auto first = markers->second.lower_bound({each.first, 0});
@@ -112,7 +115,7 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
         // Record the divergence from offset 0, because it can spread to earlier offsets. The
         // replica may treat aborted records as committed, and its log cleaner then removes older
         // records with the same keys.
-        add(partition, fact.broker, Why::kMissedMarker, 0, now);
+        add(partition, model::BrokerId(fact.broker), Why::kMissedMarker, 0, now);
     }
 }
 
@@ -121,13 +124,13 @@ void UndetectedDivergences::note_missed_markers(const model::BatchAppended& fact
 /// follower.
 void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
                                            const model::BecameLeader& fact, sim::EventId now) {
-    const ReplicaShadow* own = partition.find(fact.broker.value());
+    const ReplicaShadow* own = partition.find(fact.broker);
     if (!own || own->lost_at.value() == 0) return;
     for (const auto& [id, other] : partition.replicas) {
         if (other.end <= own->end || other.runs.empty() ||
             other.runs.last_epoch() != fact.leader_epoch.value())
             continue;
-        add(partition, id, Why::kReusedEpoch, own->end, now);
+        add(partition, id, Why::kReusedEpoch, own->end.value(), now);
     }
 }
 
@@ -136,8 +139,9 @@ void UndetectedDivergences::compare_reused(const PartitionShadow& partition,
 ///
 /// first_in() does not report this kind of divergence, because no invariant compares deleted
 /// records.
-void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, std::int32_t broker,
-                                            std::int64_t below, sim::EventId now) {
+void UndetectedDivergences::compare_deleted(const PartitionShadow& partition,
+                                            model::BrokerId broker, std::int64_t below,
+                                            sim::EventId now) {
     if (partition.leaders.empty()) return;
     const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
     const ReplicaShadow* follower = partition.find(broker);
@@ -151,37 +155,37 @@ void UndetectedDivergences::compare_deleted(const PartitionShadow& partition, st
 /// that the leader's log has reached that offset. This function is called just before the follower
 /// becomes the leader. By then, the follower may have fetched more records.
 void UndetectedDivergences::compare_own_deleted(const PartitionShadow& partition,
-                                                std::int32_t broker, sim::EventId now) {
+                                                model::BrokerId broker, sim::EventId now) {
     if (partition.leaders.empty()) return;
     const ReplicaShadow* leader = partition.find(partition.leaders.rbegin()->second);
     const ReplicaShadow* own = partition.find(broker);
     if (!leader || !own) return;
     EpochRuns led = leader->deleted;
-    led.append_from(leader->runs, leader->log_start, leader->end);
+    led.append_from(leader->runs, leader->log_start.value(), leader->end.value());
     add_first_conflict(
         {partition.number, broker}, own->deleted, led,
-        {.cause = Why::kDeletedDivergence, .from = 0, .end = own->log_start, .since = now});
+        {.cause = Why::kDeletedDivergence, .from = 0, .end = own->log_start.value(), .since = now});
 }
 
 /// Compaction can remove the first batches of a leader epoch. A broker that copies the log
 /// afterwards assumes that the epoch starts at the first remaining batch. While this broker leads,
 /// its followers therefore keep any divergent records below that batch. This function is called
 /// just before a follower becomes the leader.
-void UndetectedDivergences::compare_compacted(const PartitionShadow& partition, std::int32_t broker,
-                                              sim::EventId now) {
+void UndetectedDivergences::compare_compacted(const PartitionShadow& partition,
+                                              model::BrokerId broker, sim::EventId now) {
     const ReplicaShadow* own = partition.find(broker);
-    if (!own || partition.cleaned_end == 0) return;
+    if (!own || partition.cleaned_end == model::Offset(0)) return;
     for (const auto& [id, other] : partition.replicas) {
         const bool has_led = std::ranges::any_of(
             partition.leaders, [leader = id](const auto& each) { return each.second == leader; });
         if (id == broker || !has_led) continue;
         for (const Gap& gap : other.gaps) {
-            if (!partition.removed.contains(gap.begin)) continue;
+            if (!partition.removed.contains(gap.begin.value())) continue;
             EpochRuns skipped;
-            skipped.append_from(other.runs, gap.begin, gap.end);
+            skipped.append_from(other.runs, gap.begin.value(), gap.end.value());
             add_first_conflict(
                 {partition.number, broker}, own->runs, skipped,
-                {.cause = Why::kCompactedEpoch, .from = 0, .end = gap.end, .since = now});
+                {.cause = Why::kCompactedEpoch, .from = 0, .end = gap.end.value(), .since = now});
         }
     }
 }
@@ -199,11 +203,11 @@ void UndetectedDivergences::add_first_conflict(ReplicaKey replica, const EpochRu
 }
 
 /// Adds a difference that covers the offsets from `from` up to the highest log end of any replica.
-void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t broker, Why cause,
+void UndetectedDivergences::add(const PartitionShadow& partition, model::BrokerId broker, Why cause,
                                 std::int64_t from, sim::EventId now) {
     UndetectedDivergence difference{.cause = cause, .from = from, .end = from, .since = now};
     for (const auto& [id, replica] : partition.replicas) {
-        difference.end = std::max(difference.end, replica.end);
+        difference.end = std::max(difference.end, replica.end.value());
     }
     first_.try_emplace(partition.label, difference);
     const auto known = of_replicas_.try_emplace({partition.number, broker}, difference).first;
@@ -213,7 +217,7 @@ void UndetectedDivergences::add(const PartitionShadow& partition, std::int32_t b
 
 const UndetectedDivergence* UndetectedDivergences::find(const PartitionShadow& partition,
                                                         std::int32_t broker) const {
-    const auto found = of_replicas_.find({partition.number, broker});
+    const auto found = of_replicas_.find(ReplicaKey(partition.number, broker));
     return found == of_replicas_.end() ? nullptr : &found->second;
 }
 

@@ -60,13 +60,14 @@ private:
                              sim::EventId now);
     void compare_reused(const PartitionShadow& partition, const model::BecameLeader& fact,
                         sim::EventId now);
-    void add(const PartitionShadow& partition, std::int32_t broker, Why cause, std::int64_t from,
+    void add(const PartitionShadow& partition, model::BrokerId broker, Why cause, std::int64_t from,
              sim::EventId now);
-    void compare_deleted(const PartitionShadow& partition, std::int32_t broker, std::int64_t below,
-                         sim::EventId now);
-    void compare_own_deleted(const PartitionShadow& partition, std::int32_t broker,
+    void compare_deleted(const PartitionShadow& partition, model::BrokerId broker,
+                         std::int64_t below, sim::EventId now);
+    void compare_own_deleted(const PartitionShadow& partition, model::BrokerId broker,
                              sim::EventId now);
-    void compare_compacted(const PartitionShadow& partition, std::int32_t broker, sim::EventId now);
+    void compare_compacted(const PartitionShadow& partition, model::BrokerId broker,
+                           sim::EventId now);
     void add_first_conflict(ReplicaKey replica, const EpochRuns& own, const EpochRuns& of_leader,
                             UndetectedDivergence difference);
 

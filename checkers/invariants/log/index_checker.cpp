@@ -13,7 +13,7 @@ void IndexChecker::on_event(const Events& event) {
                    LogLoaded, LogTruncated, LogTruncationFlushed, LogRestarted, SegmentRolled,
                    SegmentDeleted, LogCleaned, LogSetAside>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaRef(partition, fact.broker));
+            on(fact, ReplicaRef(partition, BrokerId(fact.broker)));
         });
 }
 
@@ -36,7 +36,7 @@ std::optional<LogFiles::Sum> IndexChecker::sum(const ReplicaKey& replica,
 }
 
 bool IndexChecker::is_judged(const ReplicaRef& replica_ref) const {
-    return !processes_.node(BrokerId(replica_ref.broker)).disk_erred_at;
+    return !processes_.node(replica_ref.broker).disk_erred_at;
 }
 
 void IndexChecker::violate(const ReplicaRef& replica_ref, std::string_view what,
@@ -173,7 +173,8 @@ void IndexChecker::on(const TimestampLookedUp& fact, const ReplicaRef& replica_r
     if (!log || !is_judged(replica_ref) || log->files.known_from() > fact.log_start) return;
     // The log start offset may have moved while the broker was searching. If it did, the checks
     // below are less strict.
-    const bool moved = replica_ref.replica && replica_ref.replica->log_start != fact.log_start;
+    const bool moved =
+        replica_ref.replica && replica_ref.replica->log_start != Offset(fact.log_start);
     // Expect a result only from the first segment that has a matching timestamp. Kafka does not try
     // the next segment, even if all matches in the first segment are below the log start offset.
     const auto segment = log->files.segment_with_time(fact.timestamp_ms);

@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include "checkers/core/broker_number.h"
-
 namespace assize::checkers {
 
 using namespace model;
@@ -16,7 +14,7 @@ void LogChecker::on_event(const Events& event) {
                    LogRestarted, SegmentRolled, SegmentDeleted, LogCleaned, LogStartMoved,
                    LogClosed, LogSetAside, TruncationDecided>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            const std::int32_t broker = number_of(fact.broker);
+            const BrokerId broker(fact.broker);
             on(fact, {partition, partition.replicas[broker], broker});
         });
 }
@@ -32,22 +30,22 @@ void LogChecker::violate(Invariant invariant, const ReplicaRef& replica_ref, std
 
 void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
+    const Offset base(fact.base), end(fact.end);
     if (!replica.exists) {  // The log is older than the trace.
         replica.exists = true;
-        replica.log_start = replica.end = fact.base;
+        replica.log_start = replica.end = base;
     }
     // A follower may skip offsets if the leader's log is compacted or starts at a later offset.
     const bool may_skip = fact.origin == AppendedBy::kReplication;
-    if (fact.end <= fact.base || fact.base < replica.end ||
-        (fact.base > replica.end && !may_skip)) {
+    if (end <= base || base < replica.end || (base > replica.end && !may_skip)) {
         violate(Invariant::kContiguousBatches, replica_ref,
-                fmt::format("a batch that begins at {}", replica.end),
+                fmt::format("a batch that begins at {}", replica.end.value()),
                 fmt::format("one of [{}, {})", fact.base, fact.end));
     }
     if (const auto last = replica.last_epoch(replica_ref.partition.removed);
-        last && fact.leader_epoch < *last) {
+        last && LeaderEpoch(fact.leader_epoch) < *last) {
         violate(Invariant::kLogEpochsIncrease, replica_ref,
-                fmt::format("an epoch of at least {}", *last),
+                fmt::format("an epoch of at least {}", last->value()),
                 fmt::format("a batch at {} of epoch {}", fact.base, fact.leader_epoch));
     }
     if (fact.origin == AppendedBy::kReplication) {
@@ -58,26 +56,26 @@ void LogChecker::on(const BatchAppended& fact, ReplicaRef replica_ref) {
     }
     replica.before_cut.reset();
     replica.runs.append(fact.base, fact.end, fact.leader_epoch);
-    replica.end = std::max(replica.end, fact.end);
+    replica.end = std::max(replica.end, end);
     replica.appended_at = violations_.event();
 }
 
 /// Stores a batch that a leader wrote, so that the followers' copies can be compared with it.
 void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref) {
-    WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
+    WrittenInEpoch& written = replica_ref.partition.epochs[LeaderEpoch(fact.leader_epoch)];
     const ReplicaShadow& replica = replica_ref.replica;
     auto& batches = written.batches;
     if (batches.empty() && !replica.runs.empty() && replica.runs.end() == fact.base &&
         replica.runs.last_epoch() != fact.leader_epoch) {
-        written.epoch_before = replica.runs.last_epoch();
+        written.epoch_before = LeaderEpoch(replica.runs.last_epoch());
     }
-    const BatchMark mark{.base = fact.base,
+    const BatchMark mark{.base = Offset(fact.base),
                          .count = static_cast<std::uint32_t>(fact.end - fact.base),
                          .crc = fact.crc,
                          .written_at = violations_.event()};
-    if (!batches.empty() && batches.back().end() > fact.base) {
-        const auto first = std::ranges::lower_bound(batches, fact.base, {}, &BatchMark::base);
-        if (!written.forked_from || fact.base < *written.forked_from) {
+    if (!batches.empty() && batches.back().end() > mark.base) {
+        const auto first = std::ranges::lower_bound(batches, mark.base, {}, &BatchMark::base);
+        if (!written.forked_from || mark.base < *written.forked_from) {
             violate(Invariant::kRecordsNeverChange, replica_ref,
                     fmt::format("offset {} of epoch {} to be written once", fact.base,
                                 fact.leader_epoch),
@@ -89,7 +87,7 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
     batches.push_back(mark);
     // After records were lost, the latest leader may reuse the offsets of deleted records. Offsets
     // from this batch onward therefore no longer count as removed.
-    if (fact.leader_epoch == replica_ref.partition.epochs.rbegin()->first) {
+    if (LeaderEpoch(fact.leader_epoch) == replica_ref.partition.epochs.rbegin()->first) {
         replica_ref.partition.removed.cut_end(fact.base);
     }
 }
@@ -98,40 +96,44 @@ void LogChecker::write(const BatchAppended& fact, const ReplicaRef& replica_ref)
 /// The follower will never receive these records, so the checker treats them as copied.
 void LogChecker::skip(const BatchAppended& fact, const ReplicaRef& replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    if (fact.base <= replica.end || fact.base > replica_ref.partition.cleaned_end) return;
-    replica.gaps.push_back({.begin = replica.end, .end = fact.base});
-    replica_ref.partition.removed.add(replica.end, fact.base);
-    const EpochRuns* all = replica_ref.partition.runs_before_cleaning(replica.end, fact.base);
-    if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end, fact.base);
+    const Offset base(fact.base);
+    if (base <= replica.end || base > replica_ref.partition.cleaned_end) return;
+    replica.gaps.push_back({.begin = replica.end, .end = base});
+    replica_ref.partition.removed.add(replica.end.value(), fact.base);
+    const EpochRuns* all = replica_ref.partition.runs_before_cleaning(replica.end, base);
+    if (all && all != &replica.runs) replica.runs.append_from(*all, replica.end.value(), fact.base);
 }
 
 /// Checks that a follower's copy of a batch equals the original batch that the leader wrote.
 void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) {
-    const WrittenInEpoch& written = replica_ref.partition.epochs[fact.leader_epoch];
-    if (written.forked_from && fact.base >= *written.forked_from) return;
-    const BatchMark* original = written.find(fact.base);
-    const bool may_differ = fact.end <= replica_ref.partition.cleaned_end;
-    if (!original || original->end() != fact.end || (original->crc != fact.crc && !may_differ)) {
-        violate(Invariant::kLogsMatch, replica_ref,
-                original
-                    ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}",
-                                  original->base, original->end(), fact.leader_epoch, original->crc)
-                    : fmt::format("a batch that a leader of epoch {} wrote", fact.leader_epoch),
-                fmt::format("[{}, {}) with checksum {}", fact.base, fact.end, fact.crc),
-                {original ? original->written_at : sim::EventId(0)});
+    const LeaderEpoch epoch(fact.leader_epoch);
+    const Offset base(fact.base), end(fact.end);
+    const WrittenInEpoch& written = replica_ref.partition.epochs[epoch];
+    if (written.forked_from && base >= *written.forked_from) return;
+    const BatchMark* original = written.find(base);
+    const bool may_differ = end <= replica_ref.partition.cleaned_end;
+    if (!original || original->end() != end || (original->crc != fact.crc && !may_differ)) {
+        violate(
+            Invariant::kLogsMatch, replica_ref,
+            original
+                ? fmt::format("the leader's batch [{}, {}) of epoch {} with checksum {}", fact.base,
+                              original->end().value(), fact.leader_epoch, original->crc)
+                : fmt::format("a batch that a leader of epoch {} wrote", fact.leader_epoch),
+            fmt::format("[{}, {}) with checksum {}", fact.base, fact.end, fact.crc),
+            {original ? original->written_at : sim::EventId(0)});
         return;
     }
     const ReplicaShadow& replica = replica_ref.replica;
     // The previous batch must have the same epoch, unless this batch is the first in its epoch.
     const bool is_first = original == &written.batches.front();
-    const auto epoch_before = is_first ? written.epoch_before : std::optional(fact.leader_epoch);
+    const auto epoch_before = is_first ? written.epoch_before : std::optional(epoch);
     if (!epoch_before || replica.cut_by_length || (!is_first && may_differ)) return;
     if (replica.runs.empty() || replica.runs.end() != fact.base) return;
     if (replica_ref.partition.removed.contains(fact.base - 1)) return;
-    if (replica.runs.last_epoch() != *epoch_before) {
+    if (replica.runs.last_epoch() != epoch_before->value()) {
         violate(Invariant::kLogsMatch, replica_ref,
                 fmt::format("epoch {} before offset {}, as the leader of epoch {} had it",
-                            *epoch_before, fact.base, fact.leader_epoch),
+                            epoch_before->value(), fact.base, fact.leader_epoch),
                 fmt::format("epoch {}", replica.runs.last_epoch()),
                 {replica.appended_at, original->written_at});
     }
@@ -139,14 +141,14 @@ void LogChecker::copy(const BatchAppended& fact, const ReplicaRef& replica_ref) 
 
 void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
-    if (fact.end <= replica.log_start) return;
+    if (Offset(fact.end) <= replica.log_start) return;
     // Look up the epoch at the batch's first remaining offset, because DeleteRecords can move the
     // log start offset into the middle of the batch.
-    const auto epoch = replica.runs.epoch_at(std::max(fact.base, replica.log_start));
+    const auto epoch = replica.epoch_at(std::max(Offset(fact.base), replica.log_start));
     const WrittenInEpoch* written = epoch ? &replica_ref.partition.epochs[*epoch] : nullptr;
     if (written && written->forked_from) return;
-    const BatchMark* batch = written ? written->find(fact.base) : nullptr;
-    if (!batch || batch->end() != fact.end) {
+    const BatchMark* batch = written ? written->find(Offset(fact.base)) : nullptr;
+    if (!batch || batch->end() != Offset(fact.end)) {
         violate(Invariant::kProducerStateMatchesLog, replica_ref,
                 fmt::format("a batch [{}, {}) in the log", fact.base, fact.end),
                 "none, though another is refused as its duplicate");
@@ -154,17 +156,10 @@ void LogChecker::on(const DuplicateRecognized& fact, ReplicaRef replica_ref) {
 }
 
 void LogChecker::on(const LeaderEpochAssigned& fact, ReplicaRef replica_ref) {
-    auto& starts = replica_ref.replica.epoch_starts;
-    // The new entry replaces all entries with an equal or later epoch or start offset.
-    starts.erase(starts.lower_bound(fact.leader_epoch), starts.end());
-    while (!starts.empty() && starts.rbegin()->second >= fact.start) {
-        starts.erase(std::prev(starts.end()));
-    }
-    starts[fact.leader_epoch] = fact.start;
     if (const auto last = replica_ref.replica.last_epoch(replica_ref.partition.removed);
-        last && fact.leader_epoch < *last) {
+        last && LeaderEpoch(fact.leader_epoch) < *last) {
         violate(Invariant::kLogEpochsIncrease, replica_ref,
-                fmt::format("an epoch of at least {}", *last),
+                fmt::format("an epoch of at least {}", last->value()),
                 fmt::format("epoch {} noted at {}", fact.leader_epoch, fact.start));
     }
 }
@@ -179,9 +174,9 @@ void LogChecker::on(const TruncationDecided& fact, ReplicaRef replica_ref) {
 /// inside a batch, the truncation removes the whole batch. Returns 0 if `cut_at` is in the
 /// compacted part of the log, because compaction may have left no batch below `cut_at`. In that
 /// case, the log start offset can decrease.
-std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std::int64_t cut_at) {
-    if (cut_at <= replica_ref.replica.cleaned_end) return 0;
-    const auto epoch = replica_ref.replica.runs.epoch_at(cut_at - 1);
+Offset LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, Offset cut_at) {
+    if (cut_at <= replica_ref.replica.cleaned_end) return Offset(0);
+    const auto epoch = replica_ref.replica.epoch_at(cut_at - RecordCount(1));
     const auto written =
         epoch ? replica_ref.partition.epochs.find(*epoch) : replica_ref.partition.epochs.end();
     if (written == replica_ref.partition.epochs.end()) return cut_at;
@@ -191,14 +186,14 @@ std::int64_t LogChecker::end_of_whole_batches(const ReplicaRef& replica_ref, std
         forked && *forked < cut_at && replica_ref.partition.label == kMetadataLabel) {
         return *forked;
     }
-    const BatchMark* const batch = written->second.find_around(cut_at - 1);
+    const BatchMark* const batch = written->second.find_around(cut_at - RecordCount(1));
     return batch && batch->end() > cut_at ? batch->base : cut_at;
 }
 
 /// Updates the list of gaps in a log after a truncation. The truncation may add a gap.
-void LogChecker::cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at) {
+void LogChecker::cut_gaps(const ReplicaRef& replica_ref, Offset cut_at) {
     auto& gaps = replica_ref.replica.gaps;
-    const std::int64_t end = end_of_whole_batches(replica_ref, cut_at);
+    const Offset end = end_of_whole_batches(replica_ref, cut_at);
     std::erase_if(gaps, [&](const Gap& gap) { return gap.begin >= end; });
     if (!gaps.empty()) gaps.back().end = std::min(gaps.back().end, end);
     if (end < cut_at) gaps.push_back({.begin = end, .end = cut_at});
@@ -206,24 +201,24 @@ void LogChecker::cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at) {
 
 void LogChecker::on(const LogTruncated& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    if (replica.exists && (fact.from != replica.end || fact.to > fact.from)) {
+    const Offset to(fact.to);
+    if (replica.exists && (Offset(fact.from) != replica.end || fact.to > fact.from)) {
         violate(Invariant::kLogOffsetsInOrder, replica_ref,
-                fmt::format("a cut of a log that ends at {}", replica.end),
+                fmt::format("a cut of a log that ends at {}", replica.end.value()),
                 fmt::format("one from {} to {}", fact.from, fact.to));
     }
     replica.exists = true;
     replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
-    cut_gaps(replica_ref, fact.to);
-    replica.cleaned_end = std::min(replica.cleaned_end, fact.to);
+    cut_gaps(replica_ref, to);
+    replica.cleaned_end = std::min(replica.cleaned_end, to);
     replica.runs.cut_end(fact.to);
-    replica.end = fact.to;
-    replica.log_start = fact.log_start;
-    replica.high_watermark = fact.high_watermark;
-    replica.lowered_from = std::min(replica.lowered_from, fact.to);
-    replica.recovery_point = fact.recovery_point;
+    replica.end = to;
+    replica.log_start = Offset(fact.log_start);
+    replica.high_watermark = Offset(fact.high_watermark);
+    replica.lowered_from = std::min(replica.lowered_from, to);
+    replica.recovery_point = Offset(fact.recovery_point);
     auto& segments = replica.segments;
-    while (segments.size() > 1 && segments.back() >= fact.to) segments.pop_back();
-    std::erase_if(replica.epoch_starts, [&](const auto& e) { return e.second >= fact.to; });
+    while (segments.size() > 1 && segments.back() >= to) segments.pop_back();
     check_bounds(replica_ref);
 }
 
@@ -238,43 +233,44 @@ void LogChecker::on(const LogRestarted& fact, ReplicaRef replica_ref) {
     replica.before_cut = {.runs = replica.runs, .end = replica.end, .gaps = replica.gaps};
     replica.is_restarting = true;
     replica.gaps.clear();
-    replica.cleaned_end = 0;
+    replica.cleaned_end = Offset(0);
     replica.runs.clear();
-    replica.log_start = replica.end = fact.at;
+    replica.log_start = replica.end = Offset(fact.at);
     // Move the high watermark and the recovery point now, because later events about them refer to
     // the new, empty log.
-    replica.high_watermark = fact.at;
-    replica.recovery_point = std::min(replica.recovery_point, fact.at);
-    replica.segments = {fact.at};
-    replica.epoch_starts.clear();
+    replica.high_watermark = Offset(fact.at);
+    replica.recovery_point = std::min(replica.recovery_point, Offset(fact.at));
+    replica.segments = {Offset(fact.at)};
 }
 
 void LogChecker::on(const SegmentRolled& fact, ReplicaRef replica_ref) {
     auto& segments = replica_ref.replica.segments;
-    if (fact.base < replica_ref.replica.end) {
+    if (const Offset end = replica_ref.replica.end; Offset(fact.base) < end) {
         violate(Invariant::kLogOffsetsInOrder, replica_ref,
-                fmt::format("a segment that begins at the log end, {}", replica_ref.replica.end),
+                fmt::format("a segment that begins at the log end, {}", end.value()),
                 fmt::format("one that begins at {}", fact.base));
     }
     // Add the new segment only if the earlier segments are known. After a restart, the checker does
     // not know them, and the list stays empty.
-    if (!segments.empty()) segments.push_back(fact.base);
+    if (!segments.empty()) segments.emplace_back(fact.base);
 }
 
 void LogChecker::on(const SegmentDeleted& fact, ReplicaRef replica_ref) {
-    std::erase(replica_ref.replica.segments, fact.base);
+    std::erase(replica_ref.replica.segments, Offset(fact.base));
 }
 
 void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
     auto& segments = replica.segments;
-    const auto is_base = [&](std::int64_t offset) {
+    const Offset base(fact.base), end(fact.end);
+    const auto is_base = [&](Offset offset) {
         return segments.empty() || std::ranges::binary_search(segments, offset);
     };
-    const bool is_committed = fact.end <= std::max(replica.high_watermark, replica.lowered_from);
-    if (!is_committed || !is_base(fact.base) || !is_base(fact.end) || fact.end <= fact.base) {
+    const bool is_committed = end <= std::max(replica.high_watermark, replica.lowered_from);
+    if (!is_committed || !is_base(base) || !is_base(end) || end <= base) {
         violate(Invariant::kOnlyCommittedCompacted, replica_ref,
-                fmt::format("whole segments below {}, but for the last", replica.high_watermark),
+                fmt::format("whole segments below {}, but for the last",
+                            replica.high_watermark.value()),
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
     if (may_compact_ && !may_compact_(replica_ref.partition.label)) {
@@ -282,21 +278,21 @@ void LogChecker::on(const LogCleaned& fact, ReplicaRef replica_ref) {
                 "no compaction: cleanup.policy does not ask for it",
                 fmt::format("[{}, {}) compacted", fact.base, fact.end));
     }
-    std::erase_if(segments, [&](std::int64_t base) { return base > fact.base && base < fact.end; });
-    replica.cleaned_end = std::max(replica.cleaned_end, fact.end);
-    replica_ref.partition.cleaned_end = std::max(replica_ref.partition.cleaned_end, fact.end);
+    std::erase_if(segments, [&](Offset each) { return each > base && each < end; });
+    replica.cleaned_end = std::max(replica.cleaned_end, end);
+    replica_ref.partition.cleaned_end = std::max(replica_ref.partition.cleaned_end, end);
 }
 
 // --- Offsets of a log ----------------------------------------------------------------------
 
 void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    if (replica.exists && (fact.from != replica.log_start || fact.to <= fact.from)) {
+    if (replica.exists && (Offset(fact.from) != replica.log_start || fact.to <= fact.from)) {
         violate(Invariant::kRetentionDeletesOnlyDue, replica_ref,
-                fmt::format("a log start beyond {}", replica.log_start),
+                fmt::format("a log start beyond {}", replica.log_start.value()),
                 fmt::format("from {} to {}", fact.from, fact.to));
     }
-    replica.move_log_start(fact.to);
+    replica.move_log_start(Offset(fact.to));
     // Remember the deleted offsets, because a replica may no longer know their leader epochs. This
     // is not needed for the metadata log, where a node deletes only records that its own snapshot
     // covers.
@@ -307,15 +303,15 @@ void LogChecker::on(const LogStartMoved& fact, ReplicaRef replica_ref) {
 
 void LogChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_ref) {
     if (fact.reason == HighWatermarkReason::kFollower && fact.to < fact.from) {
-        replica_ref.replica.lowered_from = fact.from;
+        replica_ref.replica.lowered_from = Offset(fact.from);
     }
-    replica_ref.replica.high_watermark = fact.to;
+    replica_ref.replica.high_watermark = Offset(fact.to);
     // During a truncation, the bounds are checked at the LogTruncated event that follows.
     if (fact.reason != HighWatermarkReason::kTruncation) check_bounds(replica_ref);
 }
 
 void LogChecker::on(const RecoveryPointMoved& fact, ReplicaRef replica_ref) {
-    replica_ref.replica.recovery_point = fact.to;
+    replica_ref.replica.recovery_point = Offset(fact.to);
     check_bounds(replica_ref);
 }
 
@@ -328,79 +324,78 @@ void LogChecker::check_bounds(const ReplicaRef& replica_ref) {
     violate(Invariant::kLogOffsetsInOrder, replica_ref,
             "log start <= high watermark <= log end >= recovery point",
             fmt::format("log start {}, high watermark {}, log end {}, recovery point {}",
-                        r.log_start, r.high_watermark, r.end, r.recovery_point));
+                        r.log_start.value(), r.high_watermark.value(), r.end.value(),
+                        r.recovery_point.value()));
 }
 
 // --- Recovery ------------------------------------------------------------------------------
 
 void LogChecker::on(const LogCreated& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
+    const Offset start(fact.log_start);
     const bool had_records = replica.exists && replica.end > replica.log_start;
-    const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
+    const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker.value());
     // A metadata log may lose the records below its new log start offset, because a snapshot covers
     // them.
     const bool is_metadata = replica_ref.partition.label == kMetadataLabel;
-    const std::int64_t needed_from = std::max(replica.log_start, is_metadata ? fact.log_start : 0);
-    const bool may_be_gone = lost_from.value_or(replica.end) <= needed_from;
+    const Offset needed_from = std::max(replica.log_start, is_metadata ? start : Offset(0));
+    const bool may_be_gone = (lost_from ? Offset(*lost_from) : replica.end) <= needed_from;
     if (had_records && !may_be_gone) {
         violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
-                fmt::format("a log up to {}", replica.end), "an empty one, made anew");
+                fmt::format("a log up to {}", replica.end.value()), "an empty one, made anew");
     }
-    if (replica.exists) fork(replica_ref, fact.log_start);
+    if (replica.exists) fork(replica_ref, start);
     const sim::EventId lost_at = had_records ? violations_.event() : replica.lost_at;
     replica = ReplicaShadow();
     replica.exists = true;
     replica.loaded_at = violations_.event();
     replica.lost_at = lost_at;
-    replica.log_start = replica.end = replica.high_watermark = replica.recovery_point =
-        fact.log_start;
-    replica.segments = {fact.log_start};
+    replica.log_start = replica.end = replica.high_watermark = replica.recovery_point = start;
+    replica.segments = {start};
 }
 
 void LogChecker::on(const LogLoaded& fact, ReplicaRef replica_ref) {
     ReplicaShadow& replica = replica_ref.replica;
-    const bool known = replica.exists;
-    if (known) check_recovered(fact, replica_ref);
-    if (fact.log_end > replica.end && replica.before_cut) {
-        replica.runs.append_from(replica.before_cut->runs, replica.end, fact.log_end);
+    const Offset end(fact.log_end);
+    if (replica.exists) check_recovered(fact, replica_ref);
+    if (end > replica.end && replica.before_cut) {
+        replica.runs.append_from(replica.before_cut->runs, replica.end.value(), fact.log_end);
         replica.gaps = replica.before_cut->gaps;
     }
-    const std::int64_t end_known = replica.end;
-    if (known && fact.log_end < end_known) {
+    if (replica.exists && end < replica.end) {
         replica.lost_at = violations_.event();
-        fork(replica_ref, fact.log_end);
+        fork(replica_ref, end);
     }
     replica.exists = true;
     replica.loaded_at = violations_.event();
     replica.runs.cut_end(fact.log_end);
-    std::erase_if(replica.gaps, [&](const Gap& gap) { return gap.end > fact.log_end; });
+    std::erase_if(replica.gaps, [&](const Gap& gap) { return gap.end > end; });
     replica.before_cut.reset();
     replica.is_restarting = false;
-    replica.end = fact.log_end;
-    replica.move_log_start(fact.log_start);
-    replica.high_watermark = fact.high_watermark;
-    replica.lowered_from = 0;
-    replica.recovery_point = std::min(fact.recovery_point, fact.log_end);
+    replica.end = end;
+    replica.move_log_start(Offset(fact.log_start));
+    replica.high_watermark = Offset(fact.high_watermark);
+    replica.lowered_from = Offset(0);
+    replica.recovery_point = std::min(Offset(fact.recovery_point), end);
     replica.segments.clear();
-    replica.epoch_starts.clear();
     check_bounds(replica_ref);
 }
 
 void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
-    const std::int64_t end_max =
+    const Offset end_max =
         replica.before_cut ? std::max(replica.end, replica.before_cut->end) : replica.end;
     // Accept any log end offset if the log is damaged. A batch's checksum does not cover its
     // offset, so a damaged offset can have any value.
     const bool is_damaged =
-        damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
-    if (!is_damaged && fact.log_end > std::max(end_max, fact.log_start)) {
+        damage_.damaged_at(replica_ref.partition, replica_ref.broker.value()).has_value();
+    if (!is_damaged && Offset(fact.log_end) > std::max(end_max, Offset(fact.log_start))) {
         violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
-                fmt::format("a log end of at most {}", end_max),
+                fmt::format("a log end of at most {}", end_max.value()),
                 fmt::format("records up to {} that it never had", fact.log_end));
     }
-    const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker);
-    std::int64_t left = std::min(lost_from.value_or(replica.end), replica.end);
+    const auto lost_from = damage_.lost_from(replica_ref.partition, replica_ref.broker.value());
+    Offset left = lost_from ? std::min(Offset(*lost_from), replica.end) : replica.end;
     // A metadata log need not keep the records after a gap, because they cannot be applied. Such a
     // gap arises only if the controller lost its log.
     if (replica_ref.partition.label == kMetadataLabel && !replica.gaps.empty()) {
@@ -410,10 +405,10 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
     // offset was not durable, a restart brings these records back, and recovery then finds the
     // damage.
     const bool may_be_empty = replica.is_restarting || (is_damaged && left <= replica.log_start);
-    const std::int64_t end_min = may_be_empty ? 0 : replica.end_of_records_below(left);
-    if (fact.log_end < end_min) {
+    const Offset end_min = may_be_empty ? Offset(0) : replica.end_of_records_below(left);
+    if (Offset(fact.log_end) < end_min) {
         violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
-                fmt::format("the records up to {}, which no fault has hit", end_min),
+                fmt::format("the records up to {}, which no fault has hit", end_min.value()),
                 fmt::format("a log end of {}", fact.log_end));
     }
 }
@@ -421,22 +416,22 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
 /// Notes that a replica has lost its records from offset `from` onward. If the replica leads again
 /// in the same epoch, it may write different records at the same offsets. If a controller lost its
 /// whole metadata log, this applies to all epochs, because the controller starts again at epoch 1.
-void LogChecker::fork(const ReplicaRef& replica_ref, std::int64_t from) {
+void LogChecker::fork(const ReplicaRef& replica_ref, Offset from) {
     const auto note = [from](WrittenInEpoch& written) {
         written.forked_from = std::min(written.forked_from.value_or(from), from);
     };
     const EpochRuns& runs = replica_ref.replica.runs;
-    if (from == 0 && replica_ref.partition.label == kMetadataLabel) {
+    if (from == Offset(0) && replica_ref.partition.label == kMetadataLabel) {
         for (auto& [epoch, written] : replica_ref.partition.epochs) note(written);
     } else if (!runs.empty()) {
-        note(replica_ref.partition.epochs[runs.last_epoch()]);
+        note(replica_ref.partition.epochs[LeaderEpoch(runs.last_epoch())]);
     }
 }
 
 void LogChecker::on(const LogClosed& fact, ReplicaRef replica_ref) {
-    if (fact.log_end != replica_ref.replica.end) {
+    if (Offset(fact.log_end) != replica_ref.replica.end) {
         violate(Invariant::kLogOffsetsInOrder, replica_ref,
-                fmt::format("log end {}", replica_ref.replica.end),
+                fmt::format("log end {}", replica_ref.replica.end.value()),
                 fmt::format("closed with log end {}", fact.log_end));
     }
     replica_ref.replica.recovery_point = replica_ref.replica.end;

@@ -1,6 +1,5 @@
 #pragma once
 
-#include <cstdint>
 #include <functional>
 #include <string>
 #include <string_view>
@@ -44,11 +43,11 @@ private:
     struct ReplicaRef {
         PartitionShadow& partition;
         ReplicaShadow& replica;
-        std::int32_t broker;
+        model::BrokerId broker;
     };
 
-    static std::int64_t end_of_whole_batches(const ReplicaRef& replica_ref, std::int64_t cut_at);
-    static void cut_gaps(const ReplicaRef& replica_ref, std::int64_t cut_at);
+    static model::Offset end_of_whole_batches(const ReplicaRef& replica_ref, model::Offset cut_at);
+    static void cut_gaps(const ReplicaRef& replica_ref, model::Offset cut_at);
 
     void on(const model::LogCreated& fact, ReplicaRef replica_ref);
     void on(const model::LogLoaded& fact, ReplicaRef replica_ref);
@@ -73,7 +72,7 @@ private:
     void write(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
     void copy(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
     static void skip(const model::BatchAppended& fact, const ReplicaRef& replica_ref);
-    void fork(const ReplicaRef& replica_ref, std::int64_t from);
+    void fork(const ReplicaRef& replica_ref, model::Offset from);
     void violate(Invariant invariant, const ReplicaRef& replica_ref, std::string expected,
                  std::string observed, std::vector<sim::EventId> witnesses = {});
 

@@ -47,7 +47,7 @@ void lower(std::optional<std::int64_t>& known, std::int64_t offset) {
 /// then come back and replace all later records.
 std::int64_t durable_end_of(const ReplicaShadow& shadow) {
     if (shadow.is_restarting) return 0;
-    return shadow.end_of_records_below(std::min(shadow.recovery_point, shadow.end));
+    return shadow.end_of_records_below(std::min(shadow.recovery_point, shadow.end)).value();
 }
 
 }  // namespace
@@ -100,13 +100,13 @@ void LogDamage::on_log(const sim::Event& event) {
         just_read_ = {key, end};
     };
     const auto cut = [&](const auto& fact, const PartitionShadow& partition, std::int64_t end) {
-        std::optional<std::int64_t>& damaged = logs_[{partition.number, fact.broker}].damaged_from;
+        auto& damaged = logs_[ReplicaKey(partition.number, fact.broker)].damaged_from;
         if (damaged && *damaged >= end) damaged.reset();
     };
     with_partition<model::LogCreated, model::LogLoaded, model::LogTruncated, model::LogRestarted>(
         shadows_, event, [&]<class F>(const F& fact, const PartitionShadow& partition) {
             if constexpr (std::is_same_v<F, model::LogCreated>) {
-                Log& log = logs_[{partition.number, fact.broker}];
+                Log& log = logs_[ReplicaKey(partition.number, fact.broker)];
                 if (has_other_log(partition, fact.broker, fact.path)) log.lost_from = 0;
                 const std::pair replica_ref(processes_.node(model::BrokerId(fact.broker)).host,
                                             std::string(fact.path));
@@ -119,7 +119,7 @@ void LogDamage::on_log(const sim::Event& event) {
         });
     with_partition<model::LogTruncationFlushed>(
         shadows_, event, [&](const auto& fact, const PartitionShadow& partition) {
-            Log& log = logs_[{partition.number, fact.broker}];
+            Log& log = logs_[ReplicaKey(partition.number, fact.broker)];
             log.has_unsynced_truncation = !log.unsynced.empty();
         });
 }
@@ -130,7 +130,7 @@ void LogDamage::on_disaster(const sim::Event& event) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
             if (!shadow.exists) continue;
-            const ProcessHistory::Node& node = processes_.node(model::BrokerId(broker));
+            const ProcessHistory::Node& node = processes_.node(broker);
             const ReplicaRef replica_ref{partition, broker, shadow,
                                          logs_[{partition.number, broker}]};
             if (node.wiped_at == event.id) {
@@ -161,7 +161,7 @@ void LogDamage::lose_power(const ReplicaRef& replica_ref) {
     const bool leaves_gap =
         has_records && from < durable_end && replica_ref.partition.label != kMetadataLabel;
     if (undoes_truncation || leaves_gap) lower(replica_ref.log.undone_from, from);
-    if (from >= std::max(replica_ref.shadow.end, durable_end)) return;
+    if (from >= std::max(replica_ref.shadow.end.value(), durable_end)) return;
     lower(replica_ref.log.lost_from, from);
     // The last argument of hit() says whether synced records may be lost. `durable_end` alone is
     // not enough to decide this, because it depends on the recovery point, which a restart resets.
@@ -172,7 +172,7 @@ void LogDamage::lose_power(const ReplicaRef& replica_ref) {
 
 void LogDamage::hit(const ReplicaRef& replica_ref, std::int64_t from, bool was_durable) {
     replica_ref.log.struck_at = now_;
-    hits_.push_back({&replica_ref.partition, replica_ref.broker, from, was_durable});
+    hits_.push_back({&replica_ref.partition, replica_ref.broker.value(), from, was_durable});
 }
 
 /// Handles a sync that had no effect. Other faults of disk operations lose no records. Bit rot and
@@ -188,9 +188,9 @@ void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
         const auto segment = segment_of(path);
         const ReplicaShadow& shadow = replica_ref.shadow;
         const bool is_own_directory = path == replica_ref.log.directory && !shadow.segments.empty();
-        const std::int64_t from = segment            ? std::max(*segment, shadow.recovery_point)
-                                  : is_own_directory ? shadow.segments.back()
-                                                     : shadow.log_start;
+        const std::int64_t from = segment ? std::max(*segment, shadow.recovery_point.value())
+                                  : is_own_directory ? shadow.segments.back().value()
+                                                     : shadow.log_start.value();
         if (!lies) {
             if (segment && shadow.before_cut) replica_ref.log.has_lost_truncation = true;
             // If the disk ignored earlier syncs of this file, the data of those syncs is lost too.
@@ -212,7 +212,7 @@ void LogDamage::on_damage(sim::HostId host, std::string_view path, std::int64_t 
         const ReplicaKey key(replica_ref.partition.number, replica_ref.broker);
         const auto offset = segment ? indexes_.offset_at(key, *segment, position) : std::nullopt;
         const std::int64_t from = std::max(offset.value_or(segment.value_or(0)),  //
-                                           replica_ref.shadow.log_start);
+                                           replica_ref.shadow.log_start.value());
         lower(replica_ref.log.damaged_from, from);
         hit(replica_ref, from, true);
     });
@@ -226,8 +226,8 @@ void LogDamage::on_lost_pages(const sim::FileLostPower& fact, std::string_view p
     for_logs_with(fact.host, path, [&](const ReplicaRef& replica_ref) {
         // The base offsets of the log's segments. The list is empty after a restart, because the
         // segments are then unknown.
-        const std::vector<std::int64_t>& bases = replica_ref.shadow.segments;
-        const std::int64_t end = *segment + 1;
+        const std::vector<model::Offset>& bases = replica_ref.shadow.segments;
+        const model::Offset end(*segment + 1);
         const auto next = std::ranges::lower_bound(bases, end);
         const bool is_last = !bases.empty() && next == bases.end();
         const bool is_scanned =
@@ -267,7 +267,7 @@ template <class Visit>
 void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit visit) {
     shadows_.for_each([&](const PartitionShadow& partition) {
         for (const auto& [broker, shadow] : partition.replicas) {
-            if (!shadow.exists || processes_.node(model::BrokerId(broker)).host != host) continue;
+            if (!shadow.exists || processes_.node(broker).host != host) continue;
             Log& log = logs_[{partition.number, broker}];
             // A log also depends on its parent directory (`all`, such as "/data") and on the
             // checkpoint files in that directory.
@@ -281,7 +281,7 @@ void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit vis
 }
 
 const LogDamage::Log* LogDamage::find(const PartitionShadow& partition, std::int32_t broker) const {
-    const auto found = logs_.find({partition.number, broker});
+    const auto found = logs_.find(ReplicaKey(partition.number, broker));
     return found == logs_.end() ? nullptr : &found->second;
 }
 
@@ -321,9 +321,9 @@ bool LogDamage::has_other_log(const PartitionShadow& partition, std::int32_t bro
 }
 
 std::int64_t LogDamage::kept_end(const PartitionShadow& partition, std::int32_t broker) const {
-    const ReplicaShadow* log = partition.find(broker);
-    return log && log->loaded_at >= processes_.node(model::BrokerId(broker)).wiped_at ? log->end
-                                                                                      : 0;
+    const model::BrokerId id(broker);
+    const ReplicaShadow* log = partition.find(id);
+    return log && log->loaded_at >= processes_.node(id).wiped_at ? log->end.value() : 0;
 }
 
 std::uint64_t LogDamage::struck_at(const PartitionShadow& partition, std::int32_t broker) const {

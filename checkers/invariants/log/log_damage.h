@@ -106,7 +106,7 @@ private:
     };
     struct ReplicaRef {
         const PartitionShadow& partition;
-        std::int32_t broker;
+        model::BrokerId broker;
         const ReplicaShadow& shadow;
         Log& log;
     };

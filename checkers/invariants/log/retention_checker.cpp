@@ -53,7 +53,7 @@ void RetentionChecker::on_event(const Events& event) {
     }
     with_partition<SegmentDeleted, LogStartMoved>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaLocation(partition, fact.broker), event.at);
+            on(fact, ReplicaLocation(partition, BrokerId(fact.broker)), event.at);
         });
 }
 
@@ -82,35 +82,31 @@ void RetentionChecker::on(const SegmentDeleted& fact, const ReplicaLocation& rep
 void RetentionChecker::check_place(const SegmentDeleted& fact, const ReplicaLocation& replica_ref) {
     if (!replica_ref.replica) return;
     const ReplicaShadow& replica = *replica_ref.replica;
-    const auto segment = [&] { return fmt::format("segment [{}, {})", fact.base, fact.end); };
-    if (fact.end > replica.high_watermark) {
-        violate(replica_ref,
-                fmt::format("no deletion above the high watermark {}", replica.high_watermark),
-                segment());
-    }
+    const auto report = [&](std::string_view expected, Offset limit) {
+        violate(replica_ref, fmt::format("{} {}", expected, limit.value()),
+                fmt::format("segment [{}, {})", fact.base, fact.end));
+    };
+    const Offset base(fact.base), end(fact.end);
+    if (end > replica.high_watermark)
+        report("no deletion above the high watermark", replica.high_watermark);
     // The base offsets of the log's segments. The list is empty if the checker does not know them.
     const auto& segments = replica.segments;
-    const bool is_first = segments.empty() || (segments.front() == fact.base &&
-                                               (segments.size() == 1 || segments[1] == fact.end));
-    if (!is_first) {
-        violate(replica_ref, fmt::format("the first segment, from {}", segments.front()),
-                segment());
-    }
-    if (fact.reason == RetentionReason::kLogStart && fact.end > replica.log_start) {
-        violate(replica_ref, fmt::format("only segments below the log start {}", replica.log_start),
-                segment());
-    }
+    const bool is_first = segments.empty() || (segments.front() == base &&
+                                               (segments.size() == 1 || segments[1] == end));
+    if (!is_first) report("the first segment, from", segments.front());
+    if (fact.reason == RetentionReason::kLogStart && end > replica.log_start)
+        report("only segments below the log start", replica.log_start);
 }
 
 Deletion RetentionChecker::judge(const SegmentDeleted& fact, const ReplicaLocation& replica_ref,
                                  sim::Instant at) {
     const bool by_size = fact.reason == RetentionReason::kSize;
-    Deletion deletion{.broker = replica_ref.broker,
+    Deletion deletion{.broker = replica_ref.broker.value(),
                       .begin = fact.base,
                       .end = fact.end,
                       .limit = by_size ? Deletion::Limit::kSize : Deletion::Limit::kTime};
     if (fact.reason == RetentionReason::kLogStart || !rule_) return deletion;
-    const auto terms = rule_(replica_ref.partition.label, replica_ref.broker, at);
+    const auto terms = rule_(replica_ref.partition.label, replica_ref.broker.value(), at);
     if (!terms) return deletion;
     if (by_size) {
         check_size(deletion, replica_ref, *terms);
@@ -136,7 +132,8 @@ void RetentionChecker::check_age(Deletion& deletion, const ReplicaLocation& repl
     deletion.is_due = age_ms >= *terms.ms - *terms.ms / 100;
     if (age_ms + terms.clock_ahead_ms + 1 >= *terms.ms) {
         if (!deletion.is_due) {
-            deletion.early_because = clock_in_words(replica_ref.broker, terms.clock_ahead_ms);
+            deletion.early_because =
+                clock_in_words(replica_ref.broker.value(), terms.clock_ahead_ms);
         }
         return;
     }
@@ -169,7 +166,7 @@ void RetentionChecker::on(const LogStartMoved& fact, const ReplicaLocation& repl
                           sim::Instant) {
     const bool by_request = fact.reason == LogStartReason::kDeleteRecords;
     if (!by_request && fact.reason != LogStartReason::kRetention) return;
-    Deletion deletion{.broker = replica_ref.broker,
+    Deletion deletion{.broker = replica_ref.broker.value(),
                       .begin = fact.from,
                       .end = fact.to,
                       .limit = Deletion::Limit::kRequest,

@@ -45,7 +45,7 @@ void ProducerChecker::on_event(const Events& event) {
                    ProducersExpired, LogCreated, LogLoaded, LogTruncated, LogTruncationFlushed,
                    LogRestarted, LogStartMoved, LogCleaned, LogClosed, LogSetAside>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaRef(partition, fact.broker));
+            on(fact, ReplicaRef(partition, BrokerId(fact.broker)));
         });
 }
 
@@ -109,7 +109,7 @@ void ProducerChecker::on(const ProducersExpired& fact, const ReplicaRef& replica
             violate(replica_ref, id, producer.memory, std::nullopt, producer.appended_at);
         }
         producer.memory.reset();
-        producer.expired_below = replica_ref.replica ? replica_ref.replica->end : 0;
+        producer.expired_below = replica_ref.replica ? replica_ref.replica->end.value() : 0;
     }
 }
 
@@ -187,8 +187,7 @@ void ProducerChecker::on(const ProducerStatesRebuilt& fact, const ReplicaRef& re
 
 void ProducerChecker::check_rebuilt(Log& log, const Memories& told, const ReplicaRef& replica_ref) {
     for (const auto& [id, memory] : told) log.known.producers.try_emplace(id);
-    const bool is_judged =
-        log.complete && !processes_.node(BrokerId(replica_ref.broker)).disk_erred_at;
+    const bool is_judged = log.complete && !processes_.node(replica_ref.broker).disk_erred_at;
     for (auto& [id, producer] : log.known.producers) {
         const auto found = told.find(id);
         const auto memory = found == told.end() ? std::nullopt : std::optional(found->second);

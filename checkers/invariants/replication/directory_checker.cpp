@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "checkers/core/broker_number.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -16,21 +15,20 @@ void DirectoryChecker::on_event(const Events& event) {
     }
     if (failures_.empty()) return;
     with_partition<BecameLeader, BecameFollower, FollowerStateUpdated, FollowerReadServed,
-                   IsrChangeProposed>(shadows_, event,
-                                      [&](const auto& fact, const PartitionShadow& partition) {
-                                          on_activity(event, partition, number_of(fact.broker));
-                                      });
+                   IsrChangeProposed>(shadows_, event, [&](const auto& fact, const auto& logs) {
+        on_activity(event, logs, fact.broker);
+    });
 }
 
 /// Reports activity of a replica whose directory has failed. Activity at the exact time of the
 /// failure is allowed, because it may have started before the failure.
 void DirectoryChecker::on_activity(const sim::Event& event, const PartitionShadow& partition,
-                                   std::int32_t broker) {
-    const auto found = failures_.find(broker);
+                                   BrokerId broker) {
+    const auto found = failures_.find(broker.value());
     if (found == failures_.end()) return;
-    const std::string_view log = damage_.directory_of(partition, broker);
+    const std::string_view log = damage_.directory_of(partition, broker.value());
     for (const Failure& failure : found->second) {
-        const bool has_restarted = processes_.node(BrokerId(broker)).died_at > failure.event;
+        const bool has_restarted = processes_.node(broker).died_at > failure.event;
         if (has_restarted || event.at <= failure.at) continue;
         if (log.substr(0, log.rfind('/')) != failure.directory) continue;
         violations_.add(Invariant::kFailedDirectoryIsOffline,

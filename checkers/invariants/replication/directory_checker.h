@@ -39,7 +39,7 @@ private:
     };
 
     void on_activity(const sim::Event& event, const PartitionShadow& partition,
-                     std::int32_t broker);
+                     model::BrokerId broker);
 
     PartitionHistory& shadows_;
     const ProcessHistory& processes_;

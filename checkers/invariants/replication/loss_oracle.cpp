@@ -37,10 +37,10 @@ void LossOracle::on_event(const Events& event) {
     for (const LogDamage::Hit& hit : damage_.hits()) {
         Ghost& ghost = ghost_of(*hit.partition);
         const auto known = ghost.tainted.try_emplace(hit.broker, Taint{hit.from, event.id}).first;
-        known->second = {
-            .from = std::min(known->second.from, hit.from),
-            .since = event.id,
-            .end_before = std::max(known->second.end_before, hit.partition->find(hit.broker)->end)};
+        const model::Offset end = hit.partition->find(model::BrokerId(hit.broker))->end;
+        known->second = {.from = std::min(known->second.from, hit.from),
+                         .since = event.id,
+                         .end_before = std::max(known->second.end_before, end.value())};
         const auto found = ghost.all_lost ? ghost.all_lost->find(hit.broker) : Taints::iterator();
         if (ghost.all_lost && found != ghost.all_lost->end()) found->second = known->second;
     }
@@ -76,15 +76,16 @@ bool LossOracle::is_tainted(const PartitionShadow& partition, std::int32_t broke
     Ghost& ghost = ghost_of(partition);
     if (!ghost.tainted.contains(broker)) return false;
     if (damage_.damaged_at(partition, broker)) return true;
-    const ReplicaShadow* shadow = partition.find(broker);
+    const ReplicaShadow* shadow = partition.find(model::BrokerId(broker));
     const bool was_read = shadow && shadow->exists &&
                           shadow->loaded_at.value() > damage_.struck_at(partition, broker);
-    if (!was_read || shadow->end < std::max(ghost.committed_end, ghost.late_end) ||
+    if (!was_read || shadow->end.value() < std::max(ghost.committed_end, ghost.late_end) ||
         first_committed_missing(partition, broker))
         return true;
-    const ReplicaShadow* leader = partition.find(ghost.latest_leader.value_or(-1));
+    const ReplicaShadow* leader =
+        ghost.latest_leader ? partition.find(model::BrokerId(*ghost.latest_leader)) : nullptr;
     if (has_zookeeper_ && leader &&
-        shadow->end < std::min(ghost.tainted.at(broker).end_before, leader->end))
+        shadow->end.value() < std::min(ghost.tainted.at(broker).end_before, leader->end.value()))
         return true;
     ghost.tainted.erase(broker);
     ghost.overlooked.erase(broker);
@@ -105,27 +106,27 @@ bool LossOracle::may_lead_tainted(const PartitionShadow& partition, std::int32_t
 std::optional<std::int64_t> LossOracle::first_committed_missing(const PartitionShadow& partition,
                                                                 std::int32_t broker) {
     const Ghost& ghost = ghost_of(partition);
-    const ReplicaShadow* shadow = partition.find(broker);
+    const ReplicaShadow* shadow = partition.find(model::BrokerId(broker));
     if (!shadow || !shadow->exists) {
         if (ghost.committed.empty()) return std::nullopt;
         return ghost.committed.begin();
     }
     const auto missing =
-        partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start,
-                                        std::min(shadow->end, ghost.committed_end));
+        partition.removed.first_missing(ghost.committed, shadow->runs, shadow->log_start.value(),
+                                        std::min(shadow->end.value(), ghost.committed_end));
     // The search above skips deleted and compacted records. If such records are beyond the
     // replica's log end offset, they do count as missing, because the replica would reuse their
     // offsets as a leader.
-    return missing
-               ? missing
-               : ghost.committed.first_missing_in(shadow->runs, shadow->end, ghost.committed_end);
+    return missing ? missing
+                   : ghost.committed.first_missing_in(shadow->runs, shadow->end.value(),
+                                                      ghost.committed_end);
 }
 
 // --- What is committed, and lost -----------------------------------------------------------
 
 void LossOracle::commit(const PartitionShadow& partition, std::int32_t leader, std::int64_t to) {
     Ghost& ghost = ghost_of(partition);
-    const ReplicaShadow* shadow = partition.find(leader);
+    const ReplicaShadow* shadow = partition.find(model::BrokerId(leader));
     if (!shadow || to <= ghost.committed_end) return;
     ghost.committed.append_from(shadow->runs, ghost.committed_end, to);
     ghost.committed_end = to;

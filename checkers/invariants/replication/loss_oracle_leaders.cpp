@@ -16,7 +16,7 @@ namespace {
 /// Source: docs/kafka/rules.md#compaction.
 std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
     const bool begins_empty = !log.gaps.empty() && log.gaps.front().begin <= log.log_start;
-    return begins_empty ? log.gaps.front().end : log.log_start;
+    return (begins_empty ? log.gaps.front().end : log.log_start).value();
 }
 
 }  // namespace
@@ -27,12 +27,13 @@ std::int64_t end_of_empty_beginning(const ReplicaShadow& log) {
 std::int64_t LossOracle::divergence_offset(const PartitionShadow& partition,
                                            std::optional<std::int32_t> old_leader,
                                            std::int32_t leader) {
-    const ReplicaShadow* now = partition.find(leader);
-    const ReplicaShadow* old = old_leader ? partition.find(*old_leader) : nullptr;
+    const ReplicaShadow* now = partition.find(model::BrokerId(leader));
+    const ReplicaShadow* old = old_leader ? partition.find(model::BrokerId(*old_leader)) : nullptr;
     if (!now) return 0;
-    if (!old || !old->exists || old == now) return now->end;
+    if (!old || !old->exists || old == now) return now->end.value();
     const std::int64_t begin = std::max(end_of_empty_beginning(*old), end_of_empty_beginning(*now));
-    const auto parting = old->runs.first_missing_in(now->runs, begin, old->end).value_or(old->end);
+    const std::int64_t end = old->end.value();
+    const auto parting = old->runs.first_missing_in(now->runs, begin, end).value_or(end);
     // Return 0 if the logs have no record in common, because they may then also differ in records
     // that were deleted or compacted.
     return parting > begin ? parting : 0;
@@ -63,8 +64,8 @@ std::optional<Loss> LossOracle::on_new_leader(const PartitionShadow& partition, 
     Ghost& ghost = ghost_of(partition);
     add_loss_by_difference(partition, leader, leader_epoch, at);
     auto missing = first_committed_missing(partition, leader);
-    const ReplicaShadow* log = partition.find(leader);
-    const std::int64_t log_end = log ? log->end : 0;
+    const ReplicaShadow* log = partition.find(model::BrokerId(leader));
+    const std::int64_t log_end = log ? log->end.value() : 0;
     if (log) ghost.committed.cut_begin(end_of_empty_beginning(*log));
     if (!ghost.in_force && !eligible_in(ghost).contains(leader)) ghost.unclean = Unclean{.at = at};
     note_whether_all_lost(partition, ghost);
@@ -130,8 +131,8 @@ void LossOracle::note_uncommitted_loss(const PartitionShadow& partition, Loss lo
                                        const Taints& all_lost) {
     const auto taint = all_lost.find(loss.leader);
     if (taint == all_lost.end()) return;
-    const ReplicaShadow* log = partition.find(loss.leader);
-    loss.begin = loss.end = std::max<std::int64_t>(log ? log->end : 0, taint->second.from);
+    const ReplicaShadow* log = partition.find(model::BrokerId(loss.leader));
+    loss.begin = loss.end = std::max<std::int64_t>(log ? log->end.value() : 0, taint->second.from);
     loss.cause = taint->second.cause;
     loss.because = {taint->second.since};
     for (const auto& [broker, each] : all_lost) loss.struck.push_back(broker);
@@ -149,8 +150,9 @@ void LossOracle::note_restart_of_leader(const PartitionShadow& partition,
                                         const model::BecameLeader& fact, sim::EventId at) {
     const Ghost& ghost = ghost_of(partition);
     const std::int32_t leader = fact.broker.value(), epoch = fact.leader_epoch.value();
-    const bool leads_again = ghost.latest_leader == leader && partition.leaders.contains(epoch) &&
-                             ghost.in_force && ghost.in_force->leader_epoch == epoch;
+    const bool leads_again = ghost.latest_leader == leader &&
+                             partition.leaders.contains(fact.leader_epoch) && ghost.in_force &&
+                             ghost.in_force->leader_epoch == epoch;
     if (!leads_again || !ghost.all_lost || first_committed_missing(partition, leader)) return;
     note_uncommitted_loss(
         partition,
@@ -246,13 +248,14 @@ void LossOracle::add_loss_by_metadata(const PartitionShadow& partition,
 void LossOracle::add_loss_by_old_metadata(const PartitionShadow& partition,
                                           const model::BecameLeader& fact, sim::EventId at) {
     const Ghost* latest = latest_ghost(partition.label);
-    const ReplicaShadow* log = partition.find(fact.broker.value());
+    const ReplicaShadow* log = partition.find(fact.broker);
     if (!latest || !log) return;
-    const std::int32_t led = partition.leaders.empty() ? -1 : partition.leaders.rbegin()->first;
+    const std::int32_t led =
+        partition.leaders.empty() ? -1 : partition.leaders.rbegin()->first.value();
     const std::int32_t epoch = std::max(latest->in_force->leader_epoch, led);
     const bool is_new_epoch = fact.leader_epoch.value() >= epoch && fact.leader_epoch.value() > led;
     const bool is_old_topic = latest->partition != &partition;
-    const std::int64_t begin = is_old_topic ? 0 : log->end;
+    const std::int64_t begin = is_old_topic ? 0 : log->end.value();
     if (!is_old_topic && (is_new_epoch || begin >= latest->committed_end)) return;
     losses_.push_back({.partition = partition.label,
                        .begin = begin,
@@ -278,7 +281,7 @@ void LossOracle::add_loss_of_late_leader(const PartitionShadow& partition,
             continue;
         // Do not extend the loss if this epoch has had a leader before. A restarted broker may
         // still have old metadata for an epoch in which it has already led.
-        if (partition.leaders.contains(fact.leader_epoch.value())) return;
+        if (partition.leaders.contains(fact.leader_epoch)) return;
         loss.begin =
             std::min(loss.begin, divergence_offset(partition, fact.broker.value(), loss.leader));
         return;

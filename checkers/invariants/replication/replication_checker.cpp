@@ -5,8 +5,6 @@
 
 #include <algorithm>
 
-#include "checkers/core/broker_number.h"
-
 namespace assize::checkers {
 
 using namespace model;
@@ -27,7 +25,7 @@ void ReplicationChecker::on_event(const Events& event) {
                    IsrChangeReverted, FetcherStarted, FetcherStopped, ProduceFailed, LogTruncated,
                    LogRestarted, MinIsrChanged, FollowerReadServed>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, {partition, ghost_of(partition), number_of(fact.broker)});
+            on(fact, {partition, ghost_of(partition), BrokerId(fact.broker).value()});
         });
     if (const auto* registered = event.as<BrokerRegistered>()) {
         registered_at_[registered->broker] = event.id.value();
@@ -51,9 +49,9 @@ void ReplicationChecker::violate(Invariant invariant, const ReplicaRef& replica_
                                  std::string expected, std::string observed,
                                  std::vector<sim::EventId> witnesses,
                                  std::vector<WitnessStep> causes) {
-    violations_.add(invariant, about_replica(replica_ref.partition.label, replica_ref.broker),
-                    std::move(expected), std::move(observed), std::move(witnesses),
-                    std::move(causes));
+    violations_.add(
+        invariant, about_replica(replica_ref.partition.label, BrokerId(replica_ref.broker)),
+        std::move(expected), std::move(observed), std::move(witnesses), std::move(causes));
 }
 
 void ReplicationChecker::on_in_force(PartitionShadow& partition, LossOracle::PartitionState state) {
@@ -133,13 +131,13 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
             check_new_leader(replica_ref, replica_ref.ghost.latest_epoch + 1);
         }
     }
-    const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
-    replica_ref.partition.leaders[epoch] = replica_ref.broker;
+    const ReplicaShadow& shadow = replica_ref.log();
+    replica_ref.partition.leaders.insert_or_assign(fact.leader_epoch, fact.broker);
     replica = Replica{.role = Role::kLeader,
                       .since = violations_.event().value(),
                       .epoch = epoch,
                       .min_isr = fact.min_isr,
-                      .high_watermark = shadow.high_watermark,
+                      .high_watermark = shadow.high_watermark.value(),
                       .fetches_from = replica.fetches_from,
                       .fetches_since = replica.fetches_since};
     set_isr(replica_ref, replica, numbers_of(fact.isr));
@@ -153,7 +151,7 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
             replica.unassigned.insert(broker);
     }
     replica_ref.ghost.high_watermark_max =
-        std::max(replica_ref.ghost.high_watermark_max, shadow.high_watermark);
+        std::max(replica_ref.ghost.high_watermark_max, shadow.high_watermark.value());
     check_maximal(replica_ref, replica);
 }
 
@@ -163,13 +161,13 @@ void ReplicationChecker::check_new_leader(const ReplicaRef& replica_ref, std::in
     const auto loss = losses_.on_new_leader(replica_ref.partition, replica_ref.broker, epoch,
                                             violations_.event());
     if (!loss || loss->cause != Loss::Cause::kNone) return;
-    const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
-    const bool is_short = shadow.end <= loss->begin;
+    const ReplicaShadow& shadow = replica_ref.log();
+    const bool is_short = shadow.end.value() <= loss->begin;
     violate(is_short ? Invariant::kNewLeaderHasCommitted : Invariant::kCommittedNeverChanges,
             replica_ref,
             fmt::format("offset {} of epoch {}, committed up to {}", loss->begin,
                         committed.epoch_at(loss->begin).value_or(-1), loss->end),
-            is_short ? fmt::format("a new leader whose log ends at {}", shadow.end)
+            is_short ? fmt::format("a new leader whose log ends at {}", shadow.end.value())
                      : fmt::format("a new leader with epoch {} there",
                                    shadow.runs.epoch_at(loss->begin).value_or(-1)),
             {shadow.lost_at});
@@ -274,22 +272,22 @@ void ReplicationChecker::on(const HighWatermarkMoved& fact, ReplicaRef replica_r
 /// records in the meantime.
 void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Replica& leader,
                                        std::int64_t from, std::int64_t to, const Brokers& except) {
-    const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
+    const EpochRuns& runs = replica_ref.log().runs;
     const auto check = [&](std::int32_t broker) {
         if (except.contains(broker) || leader.unassigned.contains(broker)) return;
         if (broker == replica_ref.broker || losses_.is_tainted(replica_ref.partition, broker))
             return;
-        const ReplicaShadow* shadow = replica_ref.partition.find(broker);
+        const ReplicaShadow* shadow = replica_ref.partition.find(BrokerId(broker));
         if (!shadow || !shadow->exists) return;
         const auto missing = replica_ref.partition.removed.first_missing(
-            runs, shadow->runs, std::max(from, shadow->log_start), to);
+            runs, shadow->runs, std::max(from, shadow->log_start.value()), to);
         if (!missing || was_struck_since_fetch(replica_ref, leader, broker)) return;
         if (has_new_replica(replica_ref, leader, broker)) return;
-        const bool is_short = shadow->end <= *missing;
+        const bool is_short = shadow->end.value() <= *missing;
         violate(is_short ? Invariant::kIsrReachesHighWatermark : Invariant::kIsrHasCommitted,
                 replica_ref, fmt::format("offset {} on {}, which is in the ISR", *missing, broker),
                 is_short ? fmt::format("a high watermark of {}, though its log ends at {}", to,
-                                       shadow->end)
+                                       shadow->end.value())
                          : fmt::format("a high watermark of {}, though it has another record", to),
                 {shadow->appended_at, shadow->lost_at},
                 is_short ? std::vector<WitnessStep>() : append_by_leader(replica_ref, *missing));
@@ -306,8 +304,8 @@ void ReplicationChecker::check_covered(const ReplicaRef& replica_ref, const Repl
 ReplicationChecker::Brokers ReplicationChecker::struck_since(const ReplicaRef& replica_ref,
                                                              std::uint64_t event) const {
     Brokers struck;
-    for (const auto& [broker, shadow] : replica_ref.partition.replicas) {
-        if (damage_.struck_at(replica_ref.partition, broker) > event) struck.insert(broker);
+    for (const auto& [id, shadow] : replica_ref.partition.replicas) {
+        if (damage_.struck_at(replica_ref.partition, id.value()) > event) struck.insert(id.value());
     }
     return struck;
 }
@@ -334,15 +332,14 @@ bool ReplicationChecker::has_new_replica(const ReplicaRef& replica_ref, const Re
                                          std::int32_t follower) const {
     const LossOracle::PartitionState* in_force = losses_.in_force(replica_ref.partition);
     return in_force && in_force->leader_epoch > leader.epoch && !in_force->isr.contains(follower) &&
-           replica_ref.partition.replicas.at(follower).loaded_at.value() > leader.since;
+           replica_ref.partition.replicas.at(BrokerId(follower)).loaded_at.value() > leader.since;
 }
 
 std::vector<WitnessStep> ReplicationChecker::append_by_leader(const ReplicaRef& replica_ref,
                                                               std::int64_t offset) {
-    const auto epoch = replica_ref.partition.replicas.at(replica_ref.broker).runs.epoch_at(offset);
-    const auto written = replica_ref.partition.epochs.find(epoch.value_or(-1));
-    if (written == replica_ref.partition.epochs.end()) return {};
-    const BatchMark* batch = written->second.find_around(offset);
+    const auto epoch = replica_ref.log().epoch_at(Offset(offset));
+    if (!epoch || !replica_ref.partition.epochs.contains(*epoch)) return {};
+    const BatchMark* batch = replica_ref.partition.epochs.at(*epoch).find_around(Offset(offset));
     if (!batch) return {};
     return {{batch->written_at, "the record of the leader"}};
 }
@@ -359,7 +356,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
                             fact.maximal_isr));
     }
     if (replica.role != Role::kLeader) return;
-    const EpochRuns& runs = replica_ref.partition.replicas[replica_ref.broker].runs;
+    const EpochRuns& runs = replica_ref.log().runs;
     if (replica.epoch == ghost.latest_epoch) {
         // A producer may retry records that are already committed. The leader acknowledges the
         // retry, even if faults have since removed these records from followers.
@@ -376,7 +373,7 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
         runs.first_missing_in(losses_.committed(replica_ref.partition), begin, end);
     if (!uncommitted) return;
     if (losses_.on_late_commit(replica_ref.partition, *uncommitted, replica.epoch)) return;
-    const ReplicaShadow* latest = replica_ref.partition.find(ghost.latest_leader);
+    const ReplicaShadow* latest = replica_ref.partition.find(BrokerId(ghost.latest_leader));
     if (!latest || !latest->exists ||
         losses_.is_tainted(replica_ref.partition, ghost.latest_leader)) {
         return;
@@ -385,8 +382,8 @@ void ReplicationChecker::on(const ProduceCommitted& fact, ReplicaRef replica_ref
     // have removed the records. It does not matter whether that leader is still in the ISR or ELR.
     const sim::EventId elected = ghost.leaders.at(ghost.latest_epoch).said_at;
     if (damage_.struck_at(replica_ref.partition, ghost.latest_leader) > elected.value()) return;
-    if (const auto missing =
-            runs.first_missing_in(latest->runs, std::max(*uncommitted, latest->log_start), end)) {
+    if (const auto missing = runs.first_missing_in(
+            latest->runs, std::max(*uncommitted, latest->log_start.value()), end)) {
         violate(Invariant::kAcksAllWaitsForIsr, replica_ref,
                 fmt::format("offset {} on {}, which leads in epoch {}", *missing,
                             ghost.latest_leader, ghost.latest_epoch),
@@ -420,7 +417,7 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica
     replica_of(replica_ref).fetches[follower] = {
         .event = violations_.event(),
         .is_of_earlier_life = died_at && !is_sent_after(fact, died_at->value())};
-    const ReplicaShadow* shadow = replica_ref.partition.find(follower);
+    const ReplicaShadow* shadow = replica_ref.partition.find(fact.follower);
     const ReplicaRef there{replica_ref.partition, replica_ref.ghost, follower};
     const Replica& replica = replica_of(there);
     if (!shadow || !shadow->exists || shadow->cut_by_length) return;
@@ -430,10 +427,10 @@ void ReplicationChecker::on(const FollowerStateUpdated& fact, ReplicaRef replica
     // records that the follower has since lost.
     const std::uint64_t struck = damage_.struck_at(replica_ref.partition, follower);
     if (struck > 0 && !is_sent_after(fact, struck)) return;
-    if (shadow->end < fact.end_offset.value()) {
+    if (shadow->end < fact.end_offset) {
         violate(Invariant::kFollowerHasFetched, replica_ref,
                 fmt::format("{} to have all below {}", follower, fact.end_offset.value()),
-                fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
+                fmt::format("its log ends at {}", shadow->end.value()), {shadow->appended_at});
     }
 }
 
@@ -470,7 +467,7 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
     if (leader.role != Role::kLeader || leader.epoch != replica_ref.ghost.latest_epoch) return;
     for (const std::int32_t broker : isr) {
         if (leader.isr.contains(broker)) continue;
-        const ReplicaShadow* shadow = replica_ref.partition.find(broker);
+        const ReplicaShadow* shadow = replica_ref.partition.find(BrokerId(broker));
         if (!shadow || !shadow->exists) continue;
         // If a fault occurred after the proposal, the controller must handle it, and the leader is
         // not to blame.
@@ -488,7 +485,7 @@ void ReplicationChecker::check_joined(const ReplicaRef& replica_ref, const Repli
         if (const auto missing = losses_.first_committed_missing(replica_ref.partition, broker)) {
             violate(Invariant::kIsrHasCommitted, replica_ref,
                     fmt::format("{} to have offset {} when it is in sync", broker, *missing),
-                    fmt::format("its log ends at {}", shadow->end), {shadow->appended_at});
+                    fmt::format("its log ends at {}", shadow->end.value()), {shadow->appended_at});
         }
     }
 }
@@ -540,15 +537,15 @@ void ReplicationChecker::check_maximal(const ReplicaRef& replica_ref, const Repl
 /// only if it is not in sync and another replica has them.
 void ReplicationChecker::check_dropped(const ReplicaRef& replica_ref, std::int64_t from,
                                        std::int64_t to) {
-    const ReplicaShadow& shadow = replica_ref.partition.replicas[replica_ref.broker];
+    const ReplicaShadow& shadow = replica_ref.log();
     const std::int64_t first =
-        replica_ref.partition.removed.next_kept(std::max(to, shadow.log_start));
+        replica_ref.partition.removed.next_kept(std::max(to, shadow.log_start.value()));
     if (first >= std::min(from, losses_.committed_end(replica_ref.partition))) return;
     const auto epoch = losses_.committed(replica_ref.partition).epoch_at(first);
     if (!epoch || shadow.runs.epoch_at(first) != epoch) return;
     const bool anyone_has =
         std::ranges::any_of(replica_ref.partition.replicas, [&](const auto& other) {
-            return other.first != replica_ref.broker && other.second.runs.epoch_at(first) == epoch;
+            return &other.second != &shadow && other.second.runs.epoch_at(first) == epoch;
         });
     if (losses_.is_loss_legal(replica_ref.partition)) return;
     const std::string observed = fmt::format("cut from {} to {}", from, to);

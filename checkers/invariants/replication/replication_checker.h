@@ -86,6 +86,9 @@ private:
         PartitionShadow& partition;
         Ghost& ghost;
         std::int32_t broker;
+
+        /// Returns the log of the replica, and adds an empty one if it is not known yet.
+        const ReplicaShadow& log() const { return partition.replicas[model::BrokerId(broker)]; }
     };
 
     void on(const model::BecameLeader& fact, ReplicaRef replica_ref);

@@ -20,7 +20,7 @@ bool writes_in_transaction(const BatchAppended& fact) {
 /// ended. These records cannot be committed, and the broker will truncate them.
 bool is_of_replaced_leader(const BatchAppended& fact, const PartitionShadow& partition) {
     const auto has_later = [&](const auto& by_epoch) {
-        return by_epoch.upper_bound(fact.leader_epoch) != by_epoch.end();
+        return by_epoch.upper_bound(LeaderEpoch(fact.leader_epoch)) != by_epoch.end();
     };
     return has_later(partition.epochs) || has_later(partition.leaders);
 }
@@ -33,7 +33,7 @@ void OpenTransactionChecker::on_event(const Events& event) {
     with_partition<BatchAppended, TxnMarkerAppended, LastStableOffsetChanged, LogCleaned,
                    LogTruncated, LogTruncationFlushed, LogLoaded, LogCreated, LogRestarted>(
         shadows_, event, [&](const auto& fact, PartitionShadow& partition) {
-            on(fact, ReplicaLocation(partition, fact.broker));
+            on(fact, ReplicaLocation(partition, BrokerId(fact.broker)));
         });
 }
 
@@ -54,7 +54,8 @@ OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& t
 /// Removes transactions whose markers are committed.
 void OpenTransactionChecker::forget_committed(Transactions& transactions,
                                               const ReplicaLocation& replica_ref) {
-    const std::int64_t committed = replica_ref.replica ? replica_ref.replica->high_watermark : 0;
+    const std::int64_t committed =
+        replica_ref.replica ? replica_ref.replica->high_watermark.value() : 0;
     std::erase_if(transactions,
                   [&](const InLog& each) { return !each.is_open() && each.marker < committed; });
 }
@@ -123,11 +124,11 @@ void OpenTransactionChecker::on(const LastStableOffsetChanged& fact,
         log->second, [](const InLog& each) { return !each.is_stable && !each.may_be_gone; });
     const bool is_begun = unstable != log->second.end() && unstable->first < fact.high_watermark;
     const std::int64_t most = is_begun ? unstable->first : fact.high_watermark;
-    const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
+    const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start.value() : 0;
     if (fact.last_stable_offset <= std::max(most, log_start)) return;
     violations_.add(
         Invariant::kValidLastStableOffset,
-        {.text = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker),
+        {.text = fmt::format("{} at {}", replica_ref.partition.label, replica_ref.broker.value()),
          .partition = replica_ref.partition.label,
          .producer_id = is_begun ? unstable->producer_id : -1},
         fmt::format("a last stable offset of {} at most", most),
@@ -149,12 +150,12 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
     if (!consumer || !consumer->reads_committed || partitions.size() != 1) return;
     const PartitionShadow& partition = *partitions.front();
     if (partition.leaders.empty()) return;
-    const std::int32_t leader = partition.leaders.rbegin()->second;
+    const BrokerId leader = partition.leaders.rbegin()->second;
     const auto log = logs_.find({partition.number, leader});
     // Skip the check if the position may be the log start offset of some replica. A log start
     // offset is allowed to be inside a transaction, and any replica may have sent the response.
     const auto has_deleted = [&](const auto& replica) {
-        return replica.second.log_start >= fact.position_after.value();
+        return replica.second.log_start >= fact.position_after;
     };
     if (log == logs_.end() || std::ranges::any_of(partition.replicas, has_deleted)) return;
     for (const InLog& each : log->second) {
@@ -185,11 +186,11 @@ void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replic
 void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_t end) {
     const auto log = logs_.find(replica_ref.key);
     if (log == logs_.end()) return;
-    const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start : 0;
+    const std::int64_t log_start = replica_ref.replica ? replica_ref.replica->log_start.value() : 0;
     // If the log is damaged, the checker forgets the transactions in it. A damaged batch may have a
     // wrong producer id, or may hide the batches that follow it.
     const bool is_damaged =
-        damage_.damaged_at(replica_ref.partition, replica_ref.broker).has_value();
+        damage_.damaged_at(replica_ref.partition, replica_ref.broker.value()).has_value();
     std::erase_if(log->second, [&](const InLog& each) {
         if (each.first < log_start) return !each.is_open() && each.marker < end;
         return each.first >= end || is_damaged;
@@ -208,8 +209,8 @@ void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaLocation&
     const auto log = logs_.find(replica_ref.key);
     if (log != logs_.end()) before_cut_[replica_ref.key] = log->second;
     // A truncation in the middle of a batch removes the whole batch.
-    cut(replica_ref,
-        replica_ref.replica ? replica_ref.replica->end_of_records_below(fact.to) : fact.to);
+    const ReplicaShadow* replica = replica_ref.replica;
+    cut(replica_ref, replica ? replica->end_of_records_below(Offset(fact.to)).value() : fact.to);
 }
 
 void OpenTransactionChecker::on(const LogTruncationFlushed&, const ReplicaLocation& replica_ref) {

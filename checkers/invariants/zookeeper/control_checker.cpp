@@ -86,8 +86,7 @@ void ControlChecker::on_replica(const Events& event, Broker& broker) {
     } else if (const auto* proposed = event.as<IsrChangeProposed>()) {
         if (proposed->partition_epoch.value() >= replica().version) return;
         const std::string label(trace_.name(*name));
-        violations_.add(Invariant::kConditionalStateWrites,
-                        about_replica(label, proposed->broker.value()),
+        violations_.add(Invariant::kConditionalStateWrites, about_replica(label, proposed->broker),
                         fmt::format("a change of version {} or a later one", replica().version),
                         fmt::format("one of version {}", proposed->partition_epoch.value()),
                         {replica().applied_at});

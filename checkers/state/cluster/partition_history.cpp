@@ -165,15 +165,15 @@ const PartitionShadow* PartitionHistory::known(std::string_view label,
 
 const EpochRuns& PartitionHistory::log_of(std::string_view label, model::BrokerId broker) const {
     const PartitionShadow* partition = known(label, "");
-    const ReplicaShadow* replica = partition ? partition->find(broker.value()) : nullptr;
+    const ReplicaShadow* replica = partition ? partition->find(broker) : nullptr;
     return replica ? replica->runs : unknown_;
 }
 
 const EpochRuns& PartitionHistory::log_of_leader(std::string_view label,
                                                  model::LeaderEpoch epoch) const {
     const PartitionShadow* partition = known(label, "");
-    if (!partition || !partition->leaders.contains(epoch.value())) return unknown_;
-    return log_of(label, model::BrokerId(partition->leaders.at(epoch.value())));
+    if (!partition || !partition->leaders.contains(epoch)) return unknown_;
+    return log_of(label, partition->leaders.at(epoch));
 }
 
 const PartitionEvents& PartitionHistory::events_of(std::string_view label) const {

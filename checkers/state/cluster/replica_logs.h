@@ -20,32 +20,32 @@ inline constexpr std::string_view kMetadataLabel = "__cluster_metadata-0";
 
 /// A batch written by the leader of its epoch.
 struct BatchMark {
-    std::int64_t base;
+    model::Offset base;
     std::uint32_t count;
     std::uint32_t crc;
     sim::EventId written_at;
 
-    std::int64_t end() const { return base + count; }
+    model::Offset end() const { return base + model::RecordCount(count); }
 };
 
 /// All batches that leaders wrote in one epoch. A ReplicaShadow refers to these batches by offset.
 struct WrittenInEpoch {
     /// The epoch of the record that precedes this epoch's first batch, if it exists and is known.
-    std::optional<std::int32_t> epoch_before;
+    std::optional<model::LeaderEpoch> epoch_before;
     std::vector<BatchMark> batches;  // Sorted by base offset.
     /// The first offset that was written twice in this epoch because the leader had lost records.
-    std::optional<std::int64_t> forked_from;
+    std::optional<model::Offset> forked_from;
 
-    const BatchMark* find(std::int64_t base) const;
+    const BatchMark* find(model::Offset base) const;
     /// Returns the batch that contains the offset.
-    const BatchMark* find_around(std::int64_t offset) const;
+    const BatchMark* find_around(model::Offset offset) const;
 };
 
 /// A range of offsets [begin, end) that a truncation left without records. A gap appears if the
 /// truncation point is inside a batch, or inside a range that compaction had emptied.
 struct Gap {
-    std::int64_t begin;
-    std::int64_t end;
+    model::Offset begin;
+    model::Offset end;
 };
 
 /// The checkers' copy of one replica's log, reconstructed from the trace.
@@ -54,20 +54,20 @@ struct ReplicaShadow {
     EpochRuns runs;
     /// The records below the log start. A restart restores them if the log start was not durable.
     EpochRuns deleted;
-    std::int64_t log_start = 0;
-    std::int64_t end = 0;
-    std::int64_t high_watermark = 0;
+    model::Offset log_start{0};
+    model::Offset end{0};
+    model::Offset high_watermark{0};
     /// The replica's high watermark before a new leader lowered it. We accept compaction up to this
     /// offset, because the log cleaner may have started while the higher value was valid.
-    std::int64_t lowered_from = 0;
-    std::int64_t recovery_point = 0;
+    model::Offset lowered_from{0};
+    model::Offset recovery_point{0};
     std::vector<Gap> gaps;  // Sorted by start offset.
     /// The log as it was before a truncation that is not durable yet. A restart may restore the
     /// truncated records. This is possible even if `runs` has no entries, because `runs` omits the
     /// records below the log start offset.
     struct BeforeCut {
         EpochRuns runs;
-        std::int64_t end;
+        model::Offset end;
         std::vector<Gap> gaps;
     };
     std::optional<BeforeCut> before_cut;
@@ -75,9 +75,8 @@ struct ReplicaShadow {
     /// restarts in this state, it may find any log end offset.
     bool is_restarting = false;
     /// The base offsets of the segments. The list is empty if the segments are unknown.
-    std::vector<std::int64_t> segments;
-    std::int64_t cleaned_end = 0;  // The end of the compacted part.
-    std::map<std::int32_t, std::int64_t> epoch_starts;
+    std::vector<model::Offset> segments;
+    model::Offset cleaned_end{0};  // The end of the compacted part.
     sim::EventId appended_at{0};
     sim::EventId loaded_at{0};
     sim::EventId lost_at{0};  // The restart after which the log was shorter than before.
@@ -87,12 +86,15 @@ struct ReplicaShadow {
 
     /// Sets the log start offset. If the offset increases, the records below it move from `runs` to
     /// `deleted`. If it decreases, records move back from `deleted` to `runs`.
-    void move_log_start(std::int64_t to);
+    void move_log_start(model::Offset to);
     /// Returns the log end offset after a restart that finds only the records below `limit`.
-    std::int64_t end_of_records_below(std::int64_t limit) const;
+    model::Offset end_of_records_below(model::Offset limit) const;
     /// Returns the leader epoch of the last record, if any. Records at the offsets in `removed` are
     /// ignored, because `runs` lists them even if this follower never received them.
-    std::optional<std::int32_t> last_epoch(const RemovedOffsets& removed) const;
+    std::optional<model::LeaderEpoch> last_epoch(const RemovedOffsets& removed) const;
+    std::optional<model::LeaderEpoch> epoch_at(model::Offset offset) const {
+        return std::optional<model::LeaderEpoch>(runs.epoch_at(offset.value()));
+    }
 };
 
 /// The start of a broker's leadership of a partition.
@@ -110,37 +112,36 @@ struct PartitionShadow {
     std::size_t number;
     std::string topic_id;  // Empty if unknown.
     std::string label;     // The name, such as "orders-0".
-    std::map<std::int32_t, ReplicaShadow> replicas = {};
-    std::map<std::int32_t, WrittenInEpoch> epochs = {};
+    std::map<model::BrokerId, ReplicaShadow> replicas = {};
+    std::map<model::LeaderEpoch, WrittenInEpoch> epochs = {};
     /// The highest offset up to which any replica has compacted its log. Below this offset, batches
     /// may be missing or may have fewer records than the leader wrote.
-    std::int64_t cleaned_end = 0;
+    model::Offset cleaned_end = model::Offset(0);
     RemovedOffsets removed = {};
-    /// Maps each leader epoch to the broker id of its leader.
-    std::map<std::int32_t, std::int32_t> leaders = {};
+    std::map<model::LeaderEpoch, model::BrokerId> leaders = {};
     std::vector<Leadership> leaderships = {};  // Ordered by time.
     std::optional<Leadership> latest = {};     // The last leadership in the highest epoch.
 
     /// Finds a replica that has compacted [begin, end), and returns its `runs`, which still list
     /// the records that compaction removed. Returns null if no replica has compacted this range.
-    const EpochRuns* runs_before_cleaning(std::int64_t begin, std::int64_t end) const;
-    const ReplicaShadow* find(std::int32_t broker) const {
+    const EpochRuns* runs_before_cleaning(model::Offset begin, model::Offset end) const;
+    const ReplicaShadow* find(model::BrokerId broker) const {
         const auto found = replicas.find(broker);
         return found == replicas.end() ? nullptr : &found->second;
     }
 };
 
 /// The key of a replica: the number of its partition, and its broker.
-using ReplicaKey = std::pair<std::size_t, std::int32_t>;
+using ReplicaKey = std::pair<std::size_t, model::BrokerId>;
 
 /// The replica that an event refers to.
 struct ReplicaLocation {
-    ReplicaLocation(PartitionShadow& of, std::int32_t on)
+    ReplicaLocation(PartitionShadow& of, model::BrokerId on)
         : partition(of), replica(of.find(on)), broker(on), key(of.number, on) {}
 
     PartitionShadow& partition;
     const ReplicaShadow* replica;  // Null if the replica is not known yet.
-    std::int32_t broker;
+    model::BrokerId broker;
     ReplicaKey key;
 };
 

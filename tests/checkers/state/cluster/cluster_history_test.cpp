@@ -76,7 +76,8 @@ TEST_F(ClusterHistoryTest, a_topic_that_is_created_again_has_new_partitions) {
 
     ASSERT_EQ(partitions.with_label("orders-0").size(), 2u);
     EXPECT_EQ(partitions.known("orders-0", "")->topic_id, "second-id");
-    EXPECT_EQ(partitions.known("orders-0", Told::kTopicId)->find(1)->end, 6);
+    EXPECT_EQ(partitions.known("orders-0", Told::kTopicId)->find(model::BrokerId(1))->end,
+              model::Offset(6));
     EXPECT_TRUE(partitions.deletion_of(Told::kTopicId));
     EXPECT_FALSE(partitions.deletion_of("second-id"));
 

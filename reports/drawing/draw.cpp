@@ -50,12 +50,7 @@ std::optional<PictureFormat> picture_format_of(std::string_view file_name) {
 
 tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
                                       const LayoutOptions& options) {
-    return draw(std::span(&page, 1), format, options);
-}
-
-tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
-                                      const LayoutOptions& options) {
-    return draw(lay_out(pages, options), format);
+    return draw(lay_out(page, options), format);
 }
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format) {

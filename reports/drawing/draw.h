@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -26,13 +25,11 @@ struct Drawn {
     std::vector<std::string> remarks;  // The warnings that Graphviz reported.
 };
 
-/// Draws the pages one below the other. PNG and PDF are rendered by Graphviz. A PNG is limited to
-/// 16,000 pixels in each direction, because the renderer would scale down a larger picture. A PDF
-/// page is limited to 200 inches.
+/// Draws one page of a timeline. PNG and PDF are rendered by Graphviz. A PNG is limited to 16,000
+/// pixels in each direction, because the renderer would scale down a larger picture. A PDF page is
+/// limited to 200 inches.
 /// Fails: Graphviz reports an error, or the picture is too large for the format. If the picture is
 /// too large, the error message includes advice.
-tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
-                                      const LayoutOptions& options = {});
 tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
                                       const LayoutOptions& options = {});
 

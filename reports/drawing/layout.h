@@ -1,6 +1,5 @@
 #pragma once
 
-#include <span>
 #include <string>
 
 #include "reports/drawing/picture.h"
@@ -21,9 +20,5 @@ struct LayoutOptions {
 /// text. A label that does not fit appears only in the tooltip, and the footer counts such labels.
 /// The first element that shows an event has the id "e<event>".
 Picture lay_out(const Timeline& timeline, const LayoutOptions& options = {});
-
-/// Lays out the pages of a timeline as one picture, one page below the other.
-/// Requires: `pages` is not empty.
-Picture lay_out(std::span<const Timeline> pages, const LayoutOptions& options = {});
 
 }  // namespace assize::reports

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "reports/drawing/dot.h"
-#include "reports/drawing/graphviz.h"
 #include "reports/drawing/svg.h"
 
 namespace assize::reports {
@@ -33,11 +32,6 @@ std::optional<std::string> too_large(const Picture& picture, PictureFormat forma
     return std::nullopt;
 }
 
-Graphviz::Format graphviz_format(PictureFormat format) {
-    if (format == PictureFormat::kPng) return Graphviz::Format::kPng;
-    return format == PictureFormat::kPdf ? Graphviz::Format::kPdf : Graphviz::Format::kSvg;
-}
-
 }  // namespace
 
 std::optional<PictureFormat> picture_format_of(std::string_view file_name) {
@@ -57,13 +51,6 @@ tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat form
     if (const auto refusal = too_large(picture, format)) return tl::unexpected(*refusal);
     if (format == PictureFormat::kSvg) return Drawn{to_svg(picture), {}};
     return draw_dot(to_dot(picture), format);
-}
-
-tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format) {
-    if (format == PictureFormat::kDot) return Drawn{std::move(dot), {}};
-    auto drawing = Graphviz().draw(dot, graphviz_format(format));
-    if (!drawing) return tl::unexpected(drawing.error());
-    return Drawn{std::move(drawing->bytes), std::move(drawing->remarks)};
 }
 
 }  // namespace assize::reports

@@ -35,8 +35,11 @@ tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format);
 
-/// Draws a DOT graph with the layout engine that the graph specifies.
-/// Fails: Graphviz reports an error.
+/// Draws a DOT graph with Graphviz. The graph keeps its given positions unless it specifies a
+/// `layout` engine. Nothing is printed to the terminal. The first call takes about 30 ms, because
+/// Graphviz searches for fonts. It also allocates some memory that is never freed.
+/// Requires: only one thread calls this function at a time, because Graphviz has global state.
+/// Fails: the text is not a valid graph, or the renderer is not installed.
 tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format);
 
 }  // namespace assize::reports

@@ -1,11 +1,12 @@
-#include "reports/drawing/graphviz.h"
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gvc.h>
 
 #include <algorithm>
 #include <cstddef>
+#include <utility>
+
+#include "reports/drawing/draw.h"
 
 namespace assize::reports {
 
@@ -28,15 +29,6 @@ std::vector<std::string> lines_of(std::string_view told) {
         told.remove_prefix(std::min(end + 1, told.size()));
     }
     return lines;
-}
-
-const char* name_of(Graphviz::Format format) {
-    switch (format) {
-        case Graphviz::Format::kSvg: return "svg";
-        case Graphviz::Format::kPng: return "png";
-        case Graphviz::Format::kPdf: return "pdf";
-    }
-    return "?";
 }
 
 // A parsed graph with its layout.
@@ -72,32 +64,23 @@ private:
 
 }  // namespace
 
-struct Graphviz::State {
-    GVC_t* context = gvContext();
-};
-
-Graphviz::Graphviz() : state_(std::make_unique<State>()) {
+tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format) {
+    if (format == PictureFormat::kDot) return Drawn{std::move(dot), {}};
+    const std::string format_name(to_string(format));
+    GVC_t* const context = gvContext();
     agseterrf(take_piece);
     agseterr(AGWARN);
-}
-
-Graphviz::~Graphviz() {
-    gvFreeContext(state_->context);
-    agseterrf(nullptr);
-}
-
-tl::expected<Graphviz::Drawing, std::string> Graphviz::draw(std::string_view dot, Format format) {
-    Drawing drawing;
     std::string told;
     told_now = &told;
-    drawing.bytes = Graph(state_->context, std::string(dot)).render(name_of(format));
+    std::string bytes = Graph(context, dot).render(format_name.c_str());
     told_now = nullptr;
-    drawing.remarks = lines_of(told);
-    if (drawing.bytes.empty()) {
-        return tl::unexpected(fmt::format("Graphviz cannot draw it as {}: {}", name_of(format),
-                                          fmt::join(drawing.remarks, "; ")));
+    gvFreeContext(context);
+    agseterrf(nullptr);
+    if (bytes.empty()) {
+        return tl::unexpected(fmt::format("Graphviz cannot draw it as {}: {}", format_name,
+                                          fmt::join(lines_of(told), "; ")));
     }
-    return drawing;
+    return Drawn{std::move(bytes), lines_of(told)};
 }
 
 }  // namespace assize::reports

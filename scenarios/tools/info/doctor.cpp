@@ -8,7 +8,7 @@
 #include <string_view>
 #include <vector>
 
-#include "reports/drawing/graphviz.h"
+#include "reports/drawing/draw.h"
 #include "scenarios/console/build_info.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/os/subprocess.h"
@@ -64,10 +64,9 @@ struct DoctorReport {
 // Draws a test picture in each format, and returns the error or an empty string. Graphviz loads its
 // renderers at run time, so only drawing shows whether they are installed.
 std::string try_to_draw() {
-    using Format = reports::Graphviz::Format;
-    reports::Graphviz graphviz;
+    using Format = reports::PictureFormat;
     for (const Format format : {Format::kSvg, Format::kPng, Format::kPdf}) {
-        const auto drawing = graphviz.draw(R"(graph { a [pos="0,0"] })", format);
+        const auto drawing = reports::draw_dot(R"(graph { a [pos="0,0"] })", format);
         if (!drawing) return drawing.error();
     }
     return "";

@@ -22,7 +22,6 @@ public:
 
     /// Writes one line, and clips it if it does not fit.
     void line(std::string_view text) { lines_.push_back(clipped(text, columns_)); }
-    void blank() { lines_.emplace_back(); }
     /// Writes `head`, followed by the phrases separated by `gap`. A phrase is split between words
     /// only if it is too long for a whole line.
     void phrases(std::string_view head, const std::vector<std::string>& phrases,
@@ -31,8 +30,6 @@ public:
     /// of `head`.
     void text(std::string_view head, std::string_view text);
 
-    std::size_t columns() const { return columns_; }
-    std::vector<std::string>& lines() { return lines_; }
     const std::vector<std::string>& lines() const { return lines_; }
 
 private:

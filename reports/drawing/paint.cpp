@@ -245,7 +245,6 @@ void Painter::heads(std::int32_t top) {
             case Timeline::Role::kPartition: outline = Outline::kRectangle; break;
             case Timeline::Role::kGroup:
             case Timeline::Role::kTransaction: outline = Outline::kRounded; break;
-            case Timeline::Role::kOther: break;
         }
         picture_.shapes.push_back(
             {.outline = outline,

@@ -335,8 +335,7 @@ void Assembly::add_arrow(const Shown& shown) {
                           .sent_at = log[message.sent].at,
                           .arrived_at = log[*message.received].at,
                           .sent = log[message.sent].id,
-                          .arrived = log[*message.received].id,
-                          .message = log[message.sent].message};
+                          .arrived = log[*message.received].id};
     const auto delay = sources_.messages.delay_of(message);
     if (delay || sources_.messages.was_held(message)) {
         arrow.fate = Timeline::Fate::kDelayed;
@@ -369,7 +368,6 @@ void Assembly::add_lost(const Shown& shown) {
                                 .arrived_at = at,
                                 .sent = sources_.log[message.sent].id,
                                 .arrived = std::nullopt,
-                                .message = message.id,
                                 .count = shown.alike});
 }
 

@@ -63,10 +63,8 @@ std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& descr
             .lanes = {},
             .kind = by_plan ? mark_of_fault(log, fault.began) : Timeline::MarkKind::kNetworkFault,
             .text = describer.line(fault.began),
-            .began = log[fault.began].id,
-            .ended = {}};
+            .began = log[fault.began].id};
         if (band.from >= band.to) continue;
-        if (fault.ended && band.to < last_of_row.size()) band.ended = log[*fault.ended].id;
         for (const std::string_view target : targets_of(log, fault.began)) {
             const auto lane = std::ranges::find(lanes, target, &Timeline::Lane::process);
             if (lane != lanes.end()) {

@@ -27,8 +27,7 @@ int place_of(std::string_view process) {
         case Timeline::Role::kBroker: return 4;
         case Timeline::Role::kPartition: return 5;
         case Timeline::Role::kGroup: return 6;
-        case Timeline::Role::kClient:
-        case Timeline::Role::kOther: break;
+        case Timeline::Role::kClient: break;
     }
     if (process.starts_with("consumer")) return 7;
     if (process.starts_with("reader")) return 8;

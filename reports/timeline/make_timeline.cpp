@@ -58,7 +58,6 @@ void take_intervals(const Timeline& whole, const Cut& cut, Timeline& page) {
         if (state.from < state.to) page.states.push_back(state);
     }
     for (Timeline::Band band : whole.bands) {
-        if (!cut.is_last && band.to >= cut.end) band.ended.reset();
         band.from = cut.within(band.from);
         band.to = cut.within(band.to);
         if (band.from < band.to) page.bands.push_back(std::move(band));

@@ -15,7 +15,6 @@ std::string_view to_string(Timeline::Role role) {
         case Timeline::Role::kGroup: return "group";
         case Timeline::Role::kTransaction: return "transaction";
         case Timeline::Role::kPartition: return "partition";
-        case Timeline::Role::kOther: return "other";
     }
     return "?";
 }

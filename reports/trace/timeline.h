@@ -33,7 +33,6 @@ struct Timeline {
         /// The lane shows the coordinator of a transactional id, whichever broker that is.
         kTransaction,
         kPartition,  // The lane shows the leader of a partition, whichever broker that is.
-        kOther,
     };
     struct Lane {
         /// The process name from the trace, such as "broker-1". A lane that shows a role instead of
@@ -129,7 +128,6 @@ struct Timeline {
         sim::Instant arrived_at;
         sim::EventId sent;
         std::optional<sim::EventId> arrived;
-        std::optional<std::uint64_t> message = {};  // The message's id (Message::id).
         /// The number of consecutive equal messages. It is shown as, for example, "6 times".
         std::int64_t count = 1;
     };
@@ -167,8 +165,6 @@ struct Timeline {
         MarkKind kind;
         std::string text;  // "partition {broker-1} | {broker-2 broker-3}"
         sim::EventId began;
-        /// The event that ended the fault, or std::nullopt if the fault outlasts the timeline.
-        std::optional<sim::EventId> ended;
     };
 
     /// A period in the history of a group, a consumer, a transaction or a broker, drawn beside the

@@ -15,11 +15,6 @@
 
 namespace assize::reports {
 
-/// Shortens `role`, a text that says how an event helps to explain a violation. A report shows this
-/// text next to the event's process name (`who`) and description (`line`), so the process name is
-/// removed from the text. Returns an empty string if `role` only repeats `line`.
-std::string role_beside(std::string_view role, std::string_view who, std::string_view line);
-
 /// Describes individual events in plain words. If an event's kind has no template (EventWords), its
 /// fields are listed instead.
 /// Requires: the log is complete, and outlives this object.

@@ -145,8 +145,7 @@ Timeline sample_timeline() {
                        .lanes = {kBroker1},
                        .kind = Kind::kNetworkFault,
                        .text = "partition {broker-1} | {broker-2 broker-3}",
-                       .began = sim::EventId(3690),
-                       .ended = sim::EventId(3720)}};
+                       .began = sim::EventId(3690)}};
     timeline.breaks = {
         {.before = 3,
          .from = at_us(2110420),

@@ -134,7 +134,7 @@ TEST(MakeTimeline, a_fault_that_lasts_is_a_band_over_those_it_strikes) {
     EXPECT_EQ(timeline.lanes[crash->lanes.front()].process, "broker-1");
     EXPECT_EQ(timeline.rows[crash->from].at,
               sim::Instant::origin() + sim::Duration::milliseconds(2195));
-    EXPECT_TRUE(crash->ended.has_value());
+    EXPECT_LT(crash->to, timeline.rows.size());
 }
 
 TEST(MakeTimeline, a_crash_and_the_fault_that_made_it_are_one_row) {

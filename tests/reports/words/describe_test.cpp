@@ -45,16 +45,6 @@ TEST(Describe, a_story_reads_as_a_person_would_tell_it) {
 )");
 }
 
-TEST(Describe, a_role_says_nothing_twice) {
-    EXPECT_EQ(role_beside("broker-1 writes it at 41", "broker-1", "appended @41"),
-              "writes it at 41");
-    EXPECT_EQ(role_beside("broker-1 crashed", "broker-1", "crashed"), "");
-    EXPECT_EQ(role_beside("ISR [1 2] -> [1]", "controller-101", "ISR {1,2} -> {1} of x-0"), "");
-    EXPECT_EQ(role_beside("broker-12 writes it", "broker-1", "appended @41"),
-              "broker-12 writes it");
-    EXPECT_EQ(role_beside("the promise", "", "x is acknowledged"), "the promise");
-}
-
 TEST(Describe, a_kind_without_words_is_told_by_its_fields) {
     EventLog log;
     log.add({.id = sim::EventId(1),

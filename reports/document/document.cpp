@@ -32,13 +32,12 @@ void Document::pictures(Row files) {
         {.kind = Block::Kind::kPictures, .headings = std::move(files)});
 }
 
-void Document::plot(std::string title, Row headings, std::vector<Row> rows, Axis axis) {
+void Document::plot(std::string title, Row headings, std::vector<Row> rows) {
     if (rows.empty()) return;
     sections_.back().blocks.push_back({.kind = Block::Kind::kPlot,
                                        .text = std::move(title),
                                        .headings = std::move(headings),
-                                       .rows = std::move(rows),
-                                       .axis = axis});
+                                       .rows = std::move(rows)});
 }
 
 void Document::links(Row targets) {

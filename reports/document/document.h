@@ -38,10 +38,6 @@ public:
     /// show a kDetail section collapsed.
     enum class Level : bool { kMain, kDetail };
 
-    /// The type of a plot's x values. Categories are arbitrary strings, and are drawn evenly
-    /// spaced.
-    enum class Axis : bool { kNumbers, kCategories };
-
     struct Block {
         enum class Kind : std::uint8_t { kParagraph, kTable, kCode, kPictures, kPlot, kLinks };
         Kind kind;
@@ -50,7 +46,6 @@ public:
         std::optional<Tone> tone = std::nullopt;
         Row headings = {};
         std::vector<Row> rows = {};
-        Axis axis = Axis::kNumbers;
     };
     struct Section {
         std::string heading = {};  // Empty for the first section, and for a footer.
@@ -84,10 +79,10 @@ public:
     /// Adds pictures side by side. Each cell holds a caption and a file path. A terminal does not
     /// show pictures.
     void pictures(Row files);
-    /// Adds a line plot, which only HTML shows. The first column holds the x values, and each
-    /// further column is drawn as a line.
+    /// Adds a line plot, which only HTML shows. The first column holds the x values, which are
+    /// arbitrary strings and are drawn evenly spaced. Each further column is drawn as a line.
     /// Requires: each y value is a number, or is empty to leave a gap.
-    void plot(std::string title, Row headings, std::vector<Row> rows, Axis axis = Axis::kNumbers);
+    void plot(std::string title, Row headings, std::vector<Row> rows);
     /// Adds a list of links, which only HTML shows.
     void links(Row targets);
 

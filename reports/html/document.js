@@ -6,9 +6,9 @@ const plotted = [...document.querySelectorAll(".plot")].map((place) => {
   const [labels, ...rows] = [...place.querySelectorAll("tr")].map((row) =>
     [...row.cells].map((cell) => cell.textContent));
   // The x value of a category is its place.
-  const names = place.matches(".categories") ? rows.map(([name]) => name) : undefined;
-  const points = rows.map(([x, ...values], step) =>
-    [names ? step : Number(x), ...values.map((text) => (text ? Number(text) : null))]);
+  const names = rows.map(([name]) => name);
+  const points = rows.map(([, ...values], step) =>
+    [step, ...values.map((text) => (text ? Number(text) : null))]);
   return {place, labels, names, points};
 });
 
@@ -22,17 +22,13 @@ function drawDocumentPlot({place, labels, names, points}, colors) {
     element("i", {style: `background:${colors[line % colors.length]}`}), name))), canvas);
   const style = plotStyle({colors, strokeWidth: 2, pointSize: 3});
   const title = asMarkup(labels[0]);
-  style.axes.x = {valueFormatter: (x) => `${title} ${names ? asMarkup(names[x]) : grouped(x)}`,
-                  axisLabelFormatter: (x) => axisNumber(x, {})};
+  style.axes.x = {valueFormatter: (x) => `${title} ${asMarkup(names[x])}`, axisLabelWidth: 90,
+                  ticker: () => names.map((name, step) => ({v: step, label: asMarkup(name)}))};
   style.axes.y.axisLabelWidth = 56;
-  if (names) {
-    style.axes.x.ticker = () => names.map((name, step) => ({v: step, label: asMarkup(name)}));
-    style.axes.x.axisLabelWidth = 90;
-    style.axes.y.axisLabelFormatter = grouped3;
-  }
+  style.axes.y.axisLabelFormatter = grouped3;
   new Dygraph(canvas, points, {...style, labels: labels.map(asMarkup), xlabel: title,
                                legend: "follow", rightGap: 16, interactionModel: {},
-                               drawPoints: points.length < 30, xRangePad: names ? 40 : 8});
+                               drawPoints: points.length < 30, xRangePad: 40});
 }
 
 function drawDocumentPlots() {

@@ -52,8 +52,7 @@ private:
             case Document::Block::Kind::kPlot:
                 // In the browser, document.js replaces this table with a plot.
                 put("<h3>{}</h3>", block.text);
-                return table(block,
-                             block.axis == Document::Axis::kNumbers ? "plot" : "plot categories");
+                return table(block, "plot");
             case Document::Block::Kind::kLinks: return links(block.headings);
         }
     }

@@ -286,7 +286,7 @@ void add_swept_plot(Document& document, const Sweep& sweep, const SweptFigure& f
         rows[step++].emplace_back(value ? fmt::format("{}", *value) : "");
         has_values |= value.value_or(0) != 0;
     }
-    if (has_values) document.plot(figure.title, headings, rows, Document::Axis::kCategories);
+    if (has_values) document.plot(figure.title, headings, rows);
 }
 
 /// Returns the report. It has a table with one row for each run, the reasons for failures, and a

@@ -22,7 +22,7 @@ Document document_with_all_blocks() {
                                                  {"pause", "1,274", {"passed", "#runs"}},
                                                  {"wipe", "not applicable"}});
     document.pictures({{"The loss", "loss.svg"}});
-    document.plot("Latency", {"acks", "p99"}, {{"all", "5"}}, Document::Axis::kCategories);
+    document.plot("Latency", {"acks", "p99"}, {{"all", "5"}});
     document.links({{"More", "more.html"}});
     document.heading("Empty");
     document.heading("Seeds", Document::Level::kDetail);
@@ -106,7 +106,7 @@ TEST(Document, html_has_every_block) {
     for (const char* part :
          {R"(<h1 class="bad">FAILED: 2 runs lost records</h1>)", R"(<section id="runs"><h2>Runs)",
           R"(<a href="#runs">passed</a>)", R"(colspan="2">not applicable)", R"(src="loss.svg")",
-          R"(class="plot categories")", R"(<a href="more.html">More</a>)",
+          R"(class="plot")", R"(<a href="more.html">More</a>)",
           R"(<details class="part"><summary><h2>Seeds)", "<code>1\n2</code>"}) {
         EXPECT_WRITTEN(html, part);
     }

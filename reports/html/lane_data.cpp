@@ -49,7 +49,7 @@ struct TransactionColumns {
     void add(const TransactionHistory::Period& period) {
         from.add(period.from);
         length.push_back(period.to - period.from);
-        kind.push_back(to_string(kind_of(period.phase)));
+        kind.push_back(to_string(period.phase));
         number.push_back(period.transaction - last_number);
         last_number = period.transaction;
     }

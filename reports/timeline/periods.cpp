@@ -70,7 +70,7 @@ std::vector<Timeline::Period> periods_of(const TimelineSources& sources,
     }
     for (const TransactionHistory::Period& each : sources.transactions.periods()) {
         if (!focus.has_transaction(each.transactional_id)) continue;
-        add(lane_of(each), each.from, each.to, kind_of(each.phase), period_in_words(each));
+        add(lane_of(each), each.from, each.to, each.phase, period_in_words(each));
     }
     for (const auto& each : sources.describer.zookeeper().controllers())
         add(each.process, each.from, each.to, PeriodKind::kController, period_in_words(each));
@@ -98,8 +98,8 @@ std::string period_in_words(const TransactionHistory::Period& period) {
     if (period.party == Party::kProducer) return fmt::format("transaction {}", period.transaction);
     if (period.party == Party::kGroup) return "offsets are pending";
     switch (period.phase) {
-        case TransactionHistory::Phase::kCommitting: return "committing";
-        case TransactionHistory::Phase::kAborting: return "aborting";
+        case PeriodKind::kCommitting: return "committing";
+        case PeriodKind::kAborting: return "aborting";
         default: return "open";
     }
 }
@@ -112,17 +112,6 @@ std::string lane_of(const TransactionHistory::Period& period) {
         case TransactionHistory::Party::kGroup: return LaneNames::of_group(period.name);
     }
     return std::string(period.name);
-}
-
-PeriodKind kind_of(TransactionHistory::Phase phase) {
-    switch (phase) {
-        case TransactionHistory::Phase::kOpen: return PeriodKind::kOpen;
-        case TransactionHistory::Phase::kCommitted: return PeriodKind::kCommitted;
-        case TransactionHistory::Phase::kAborted: return PeriodKind::kAborted;
-        case TransactionHistory::Phase::kCommitting: return PeriodKind::kCommitting;
-        case TransactionHistory::Phase::kAborting: return PeriodKind::kAborting;
-    }
-    return PeriodKind::kOpen;
 }
 
 // --- Names.

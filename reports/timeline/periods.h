@@ -23,7 +23,6 @@ std::string period_in_words(const EventLog& log, const GroupHistory::Period& per
 std::string period_in_words(const TransactionHistory::Period& period);
 /// Returns the name of the lane on which a transaction period is drawn.
 std::string lane_of(const TransactionHistory::Period& period);
-Timeline::PeriodKind kind_of(TransactionHistory::Phase phase);
 
 /// Returns a period's text in its shortest form, for display below the lane heading.
 std::string text_below_head(const Timeline::Period& period);

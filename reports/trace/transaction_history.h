@@ -10,6 +10,7 @@
 
 #include "reports/trace/event_log.h"
 #include "reports/trace/producer_ids.h"
+#include "reports/trace/timeline.h"
 
 namespace assize::reports {
 
@@ -23,13 +24,8 @@ namespace assize::reports {
 class TransactionHistory {
 public:
     enum class Party : std::uint8_t { kProducer, kCoordinator, kPartition, kGroup };
-    enum class Phase : std::uint8_t {
-        kOpen,        // The transaction is open, and this party never learns how it ends.
-        kCommitted,   // The transaction is open, and will be committed.
-        kAborted,     // The transaction is open, and will be aborted.
-        kCommitting,  // A commit has been requested or decided, but is not complete.
-        kAborting,    // An abort has been requested or decided, but is not complete.
-    };
+    /// Only the kinds for which is_of_transaction() is true occur.
+    using Phase = Timeline::PeriodKind;
     struct Period {
         Party party;
         /// The party's name, which is a process, a transactional id, a partition or a group.

@@ -20,9 +20,8 @@ std::string story_of(const EventLog& log, TransactionHistory::Party party) {
         if (period.party != party) continue;
         const std::string to =
             period.to == log.size() ? "the end" : milliseconds(log[period.to].at);
-        story +=
-            fmt::format("{} to {}: {}: {}, {}\n", milliseconds(log[period.from].at), to,
-                        lane_of(period), period_in_words(period), to_string(kind_of(period.phase)));
+        story += fmt::format("{} to {}: {}: {}, {}\n", milliseconds(log[period.from].at), to,
+                             lane_of(period), period_in_words(period), to_string(period.phase));
     }
     return story;
 }
@@ -75,8 +74,7 @@ public:
         const TransactionHistory transactions(log_, producers);
         std::string phases;
         for (const TransactionHistory::Period& period : transactions.periods()) {
-            phases += fmt::format("{}..{} {}\n", period.from, period.to,
-                                  to_string(kind_of(period.phase)));
+            phases += fmt::format("{}..{} {}\n", period.from, period.to, to_string(period.phase));
         }
         return phases;
     }

@@ -35,7 +35,6 @@ std::string_view legend_text_of(Timeline::Fate fate) {
     using Fate = Timeline::Fate;
     switch (fate) {
         case Fate::kArrived: return "message";
-        case Fate::kChangedNothing: return "message without effect";
         case Fate::kLost: return "lost message";
         case Fate::kDelayed: return "delayed message";
         case Fate::kRepeated: return "retry";
@@ -53,8 +52,7 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
         if (!std::ranges::any_of(timeline.states, is)) continue;
         entries.push_back({.stroke = stroke_of(state), .says = legend_text_of(state)});
     }
-    for (const Fate fate :
-         {Fate::kArrived, Fate::kChangedNothing, Fate::kLost, Fate::kDelayed, Fate::kRepeated}) {
+    for (const Fate fate : {Fate::kArrived, Fate::kLost, Fate::kDelayed, Fate::kRepeated}) {
         const auto is = [&](const auto& each) { return each.fate == fate; };
         if (!std::ranges::any_of(timeline.arrows, is)) continue;
         const ArrowStyle style = style_of(fate);

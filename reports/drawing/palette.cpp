@@ -73,8 +73,6 @@ ArrowStyle style_of(Timeline::Fate fate) {
     using Fate = Timeline::Fate;
     switch (fate) {
         case Fate::kArrived: return {{.colour = kInk, .tenths = 15}, Head::kFull, kInk, "message"};
-        case Fate::kChangedNothing:
-            return {{.colour = kLightGrey, .tenths = 8}, Head::kFull, kGreyText, "message idle"};
         case Fate::kLost:
             return {{.colour = kVermilion, .tenths = 16, .dash = Dash::kDashed},
                     Head::kNone,

@@ -80,7 +80,6 @@ private:
         std::string_view line = "->>";
         if (arrow.fate == Timeline::Fate::kLost) line = "--x";
         if (arrow.fate == Timeline::Fate::kDelayed) line = "-)";
-        if (arrow.fate == Timeline::Fate::kChangedNothing) line = "-->>";
         std::string label = arrow.label;
         if (arrow.fate == Timeline::Fate::kLost) label += " lost";
         if (arrow.fate == Timeline::Fate::kRepeated) label += " again";

@@ -108,11 +108,10 @@ struct Timeline {
     };
 
     enum class Fate : std::uint8_t {
-        kArrived,         // The message arrived, and caused an event that is shown.
-        kChangedNothing,  // The message arrived, but changed nothing.
-        kLost,            // The message never arrived.
-        kDelayed,         // The message arrived late because of a fault.
-        kRepeated,        // The message is a retry of a message that arrived earlier.
+        kArrived,   // The message arrived, and caused an event that is shown.
+        kLost,      // The message never arrived.
+        kDelayed,   // The message arrived late because of a fault.
+        kRepeated,  // The message is a retry of a message that arrived earlier.
     };
     struct Arrow {
         RowIndex from_row;

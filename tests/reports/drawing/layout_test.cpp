@@ -49,7 +49,7 @@ Timeline::Arrow any_arrow(const Timeline& timeline) {
             .to_row = to,
             .to_lane = below(timeline.lanes.size()),
             .label = any_text(),
-            .fate = static_cast<Timeline::Fate>(below(5)),
+            .fate = static_cast<Timeline::Fate>(below(4)),
             .sent_at = timeline.rows[from].at,
             .arrived_at = timeline.rows[to].at,
             .sent = timeline.rows[from].event,

@@ -94,7 +94,7 @@ void add_marks(Maker& make) {
 
 void add_arrows(Maker& make) {
     make.arrow(0, kProducer, 2, kBroker1, "Produce x=41 acks=all", Fate::kArrived);
-    make.arrow(1, kBroker2, 1, kBroker1, "Fetch @41", Fate::kChangedNothing);
+    make.arrow(1, kBroker2, 1, kBroker1, "Fetch @41", Fate::kArrived);
     make.arrow(4, kBroker1, 4, kBroker2, "Fetch response", Fate::kLost);
     make.arrow(5, kBroker3, 5, kBroker1, "Fetch", Fate::kLost);
     make.timeline.arrows.back().count = 6;

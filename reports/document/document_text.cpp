@@ -52,10 +52,8 @@ private:
     void wrap(const std::string& head, std::string_view words, std::string_view code,
               std::optional<std::size_t> indent = std::nullopt) {
         const std::size_t columns = indent.value_or(columns_of(head));
-        TextWrapper wrapper(kPageColumns - columns);
-        wrapper.text("", words);
         std::string start = head;
-        for (const std::string& line : wrapper.lines()) {
+        for (const std::string& line : wrapped_lines(words, kPageColumns - columns)) {
             text_ += std::exchange(start, std::string(columns, ' ')) + painted(line, code);
             text_.erase(text_.find_last_not_of(' ') + 1);
             text_ += '\n';

@@ -30,7 +30,6 @@ class TextLine {
 public:
     explicit TextLine(std::size_t width) : cells_(width, U' ') {}
 
-    std::size_t width() const { return cells_.size(); }
     /// Writes one character, and returns the next column.
     std::size_t put(std::size_t column, char32_t sign);
     void fill(std::size_t begin, std::size_t end, char32_t sign);

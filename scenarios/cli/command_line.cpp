@@ -52,9 +52,8 @@ public:
 
 private:
     std::string wrapped(const std::string& description) const {
-        reports::TextWrapper wrapper(100 - get_column_width());
-        wrapper.text("", description);
-        return fmt::format("{}", fmt::join(wrapper.lines(), "\n"));
+        const auto lines = reports::wrapped_lines(description, 100 - get_column_width());
+        return fmt::format("{}", fmt::join(lines, "\n"));
     }
 };
 

@@ -205,7 +205,6 @@ void DotWriter::tag(const Tag& tag) {
     if (!tag.id.empty()) put(", id={}", dot_quoted(tag.id));
     if (!tag.classes.empty()) put(", class={}", dot_quoted(tag.classes));
     if (!tag.tooltip.empty()) put(", tooltip={}", dot_quoted(tag.tooltip));
-    if (!tag.href.empty()) put(", href={}", dot_quoted(tag.href));
 }
 
 }  // namespace

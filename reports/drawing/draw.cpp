@@ -42,9 +42,8 @@ std::optional<PictureFormat> picture_format_of(std::string_view file_name) {
     return std::nullopt;
 }
 
-tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
-                                      const LayoutOptions& options) {
-    return draw(lay_out(page, options), format);
+tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format) {
+    return draw(lay_out(page), format);
 }
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format) {

@@ -30,8 +30,7 @@ struct Drawn {
 /// limited to 200 inches.
 /// Fails: Graphviz reports an error, or the picture is too large for the format. If the picture is
 /// too large, the error message includes advice.
-tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
-                                      const LayoutOptions& options = {});
+tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format);
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format);
 

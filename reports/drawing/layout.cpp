@@ -225,7 +225,7 @@ void append(Picture part, Picture& picture) {
 
 }  // namespace
 
-Picture lay_out(const Timeline& timeline, const LayoutOptions& options) {
+Picture lay_out(const Timeline& timeline) {
     const Arrangement arrangement(timeline);
     const Grid::Extra none(timeline.rows.size() + 1, 0);
     const std::int32_t width = Grid(arrangement, 0, none).right() + kMargin;
@@ -233,7 +233,7 @@ Picture lay_out(const Timeline& timeline, const LayoutOptions& options) {
     Picture picture{.title = clean(timeline.title), .width = width};
     const std::int32_t top = paint_header(timeline, width, picture);
     const Placed placed = place(arrangement, top);
-    append(Painter(arrangement, placed.grid, placed.routes, options).paint(), picture);
+    append(Painter(arrangement, placed.grid, placed.routes).paint(), picture);
     const std::int32_t bottom =
         paint_footer(timeline, placed.routes.without_room.size(),
                      placed.grid.feet_bottom() + kMargin / 2, width, picture);

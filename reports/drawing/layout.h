@@ -1,16 +1,9 @@
 #pragma once
 
-#include <string>
-
 #include "reports/drawing/picture.h"
 #include "reports/trace/timeline.h"
 
 namespace assize::reports {
-
-struct LayoutOptions {
-    /// The file that events link to, such as "report.html". If empty, the picture has no links.
-    std::string report = {};
-};
 
 /// Lays out a timeline as a picture. Lanes are columns, and time runs downwards.
 ///
@@ -19,6 +12,6 @@ struct LayoutOptions {
 /// Texts never overlap. A long text is truncated with an ellipsis, and its tooltip has the full
 /// text. A label that does not fit appears only in the tooltip, and the footer counts such labels.
 /// The first element that shows an event has the id "e<event>".
-Picture lay_out(const Timeline& timeline, const LayoutOptions& options = {});
+Picture lay_out(const Timeline& timeline);
 
 }  // namespace assize::reports

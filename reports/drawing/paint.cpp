@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cctype>
 #include <functional>
 #include <map>
 #include <string>
@@ -16,17 +15,6 @@
 namespace assize::reports {
 
 namespace {
-
-// Returns a file name as a URL. Characters with a meaning in URLs, XML or Graphviz are escaped.
-std::string url_of(std::string_view file) {
-    std::string url;
-    for (const char each : file) {
-        const auto byte = static_cast<unsigned char>(each);
-        const bool plain = std::isalnum(byte) || std::string_view("-._~/").find(each) != file.npos;
-        url += plain ? std::string(1, each) : fmt::format("%{:02X}", byte);
-    }
-    return url;
-}
 
 // Returns a function that tells which side of a network partition a lane is on. The sides are
 // parsed from the fault's text, such as "partition {broker-1} | {broker-2 broker-3}", and are
@@ -87,7 +75,6 @@ Tag Painter::tag_of(sim::EventId event, std::string classes, std::string tooltip
     const std::uint64_t id = event.value();
     Tag tag{.classes = std::move(classes), .tooltip = std::move(tooltip)};
     if (told_.insert(id).second) tag.id = fmt::format("e{}", id);
-    if (!options_.report.empty()) tag.href = fmt::format("{}#e{}", url_of(options_.report), id);
     return tag;
 }
 

@@ -9,7 +9,6 @@
 
 #include "reports/drawing/arrangement.h"
 #include "reports/drawing/grid.h"
-#include "reports/drawing/layout.h"
 #include "reports/drawing/picture.h"
 #include "reports/drawing/routes.h"
 
@@ -18,13 +17,11 @@ namespace assize::reports {
 /// Draws the arranged elements into the picture. Later calls draw on top of earlier calls.
 class Painter {
 public:
-    Painter(const Arrangement& arrangement, const Grid& grid, const Routes& routes,
-            const LayoutOptions& options)
+    Painter(const Arrangement& arrangement, const Grid& grid, const Routes& routes)
         : arrangement_(arrangement),
           timeline_(arrangement.timeline()),
           grid_(grid),
-          routes_(routes),
-          options_(options) {}
+          routes_(routes) {}
 
     Picture paint() &&;
 
@@ -59,7 +56,6 @@ private:
     const Timeline& timeline_;
     const Grid& grid_;
     const Routes& routes_;
-    const LayoutOptions& options_;
     Picture picture_;
     std::set<std::uint64_t> told_;  // The events whose id an element already uses.
 };

@@ -62,12 +62,11 @@ struct Text {
     Align align = Align::kMiddle;
 };
 
-/// Links an element of the picture to the event that it shows, for tooltips, links and styles.
+/// Links an element of the picture to the event that it shows, for tooltips and styles.
 struct Tag {
     std::string id = {};       // Unique within the picture. Empty if the element shows no event.
     std::string classes = {};  // CSS classes, separated by spaces.
     std::string tooltip = {};
-    std::string href = {};
 };
 
 enum class Outline : std::uint8_t { kNone, kRectangle, kRounded, kHexagon, kOctagon, kCircle };

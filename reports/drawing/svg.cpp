@@ -62,11 +62,9 @@ void SvgWriter::begin(const Tag& tag) {
         svg_ += ">";
         if (!tag.tooltip.empty()) put("<title>{}</title>", escaped_for_xml(tag.tooltip));
     }
-    if (!tag.href.empty()) put("<a xlink:href=\"{}\">", escaped_for_xml(tag.href));
 }
 
 void SvgWriter::end(const Tag& tag) {
-    if (!tag.href.empty()) svg_ += "</a>";
     if (!tag.id.empty() || !tag.classes.empty() || !tag.tooltip.empty()) svg_ += "</g>";
     svg_ += "\n";
 }

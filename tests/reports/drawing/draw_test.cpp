@@ -87,10 +87,10 @@ TEST(Draw, writes_xml_whatever_the_texts) {
         for (auto& mark : timeline.marks) mark.text = nasty;
         for (auto& arrow : timeline.arrows) arrow.label = nasty;
         for (auto& band : timeline.bands) band.text = nasty;
-        const auto svg = draw(timeline, PictureFormat::kSvg, {.report = nasty});
+        const auto svg = draw(timeline, PictureFormat::kSvg);
         ASSERT_TRUE(svg.has_value()) << svg.error();
         expect_xml(svg->bytes);
-        const auto dot = draw(timeline, PictureFormat::kDot, {.report = nasty});
+        const auto dot = draw(timeline, PictureFormat::kDot);
         expect_xml(draw_dot(dot.value().bytes, PictureFormat::kSvg).value().bytes);
     }
 }

@@ -33,7 +33,7 @@ void expect_golden(const std::string& name, const std::string& content) {
 }
 
 Picture sample() {
-    return lay_out(sample_timeline(), {.report = "report.html"});
+    return lay_out(sample_timeline());
 }
 
 TEST(Svg, of_the_sample_is_the_one_that_was_looked_at) {
@@ -46,21 +46,20 @@ TEST(Dot, of_the_sample_is_the_one_that_was_looked_at) {
 
 TEST(Svg, says_everything_of_a_shape) {
     Picture picture{.title = "a & b", .width = 100, .height = 50};
-    picture.shapes.push_back(
-        {.outline = Outline::kRectangle,
-         .box = {10, 10, 41, 20},
-         .fill = {.colour = "#E69F00", .percent = 15},
-         .border = {.colour = "#000000", .tenths = 15, .dash = Dash::kDashed},
-         .text = {.says = "x < \"y\"", .colour = "#111111"},
-         .tag = {.id = "e7", .classes = "flag", .tooltip = "it's", .href = "r#e7"}});
+    picture.shapes.push_back({.outline = Outline::kRectangle,
+                              .box = {10, 10, 41, 20},
+                              .fill = {.colour = "#E69F00", .percent = 15},
+                              .border = {.colour = "#000000", .tenths = 15, .dash = Dash::kDashed},
+                              .text = {.says = "x < \"y\"", .colour = "#111111"},
+                              .tag = {.id = "e7", .classes = "flag", .tooltip = "it's"}});
     const std::string svg = to_svg(picture);
     EXPECT_NE(svg.find("<title>a &amp; b</title>"), std::string::npos);
-    EXPECT_NE(svg.find("<g id=\"e7\" class=\"flag\"><title>it&#39;s</title><a xlink:href=\"r#e7\">"
+    EXPECT_NE(svg.find("<g id=\"e7\" class=\"flag\"><title>it&#39;s</title>"
                        "<rect x=\"10\" y=\"10\" width=\"41\" height=\"20\" fill=\"#E69F00\" "
                        "fill-opacity=\"0.15\" stroke=\"#000000\" stroke-width=\"1.5\" "
                        "stroke-dasharray=\"6\"/>"
                        "<text x=\"30.5\" y=\"23.6\" font-size=\"10\" fill=\"#111111\">"
-                       "x &lt; &quot;y&quot;</text></a></g>"),
+                       "x &lt; &quot;y&quot;</text></g>"),
               std::string::npos)
         << svg;
 }

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <optional>
-#include <span>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -26,20 +25,20 @@ struct Drawn {
     std::vector<std::string> remarks;  // The warnings that Graphviz reported.
 };
 
-/// Draws the pages one below the other. PNG and PDF are rendered by Graphviz. A PNG is limited to
-/// 16,000 pixels in each direction, because the renderer would scale down a larger picture. A PDF
-/// page is limited to 200 inches.
+/// Draws one page of a timeline. PNG and PDF are rendered by Graphviz. A PNG is limited to 16,000
+/// pixels in each direction, because the renderer would scale down a larger picture. A PDF page is
+/// limited to 200 inches.
 /// Fails: Graphviz reports an error, or the picture is too large for the format. If the picture is
 /// too large, the error message includes advice.
-tl::expected<Drawn, std::string> draw(std::span<const Timeline> pages, PictureFormat format,
-                                      const LayoutOptions& options = {});
-tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format,
-                                      const LayoutOptions& options = {});
+tl::expected<Drawn, std::string> draw(const Timeline& page, PictureFormat format);
 
 tl::expected<Drawn, std::string> draw(const Picture& picture, PictureFormat format);
 
-/// Draws a DOT graph with the layout engine that the graph specifies.
-/// Fails: Graphviz reports an error.
+/// Draws a DOT graph with Graphviz. The graph keeps its given positions unless it specifies a
+/// `layout` engine. Nothing is printed to the terminal. The first call takes about 30 ms, because
+/// Graphviz searches for fonts. It also allocates some memory that is never freed.
+/// Requires: only one thread calls this function at a time, because Graphviz has global state.
+/// Fails: the text is not a valid graph, or the renderer is not installed.
 tl::expected<Drawn, std::string> draw_dot(std::string dot, PictureFormat format);
 
 }  // namespace assize::reports

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <iterator>
 #include <optional>
-#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -36,7 +35,6 @@ std::string_view legend_text_of(Timeline::Fate fate) {
     using Fate = Timeline::Fate;
     switch (fate) {
         case Fate::kArrived: return "message";
-        case Fate::kChangedNothing: return "message without effect";
         case Fate::kLost: return "lost message";
         case Fate::kDelayed: return "delayed message";
         case Fate::kRepeated: return "retry";
@@ -54,8 +52,7 @@ std::vector<Entry> entries_of(const Timeline& timeline) {
         if (!std::ranges::any_of(timeline.states, is)) continue;
         entries.push_back({.stroke = stroke_of(state), .says = legend_text_of(state)});
     }
-    for (const Fate fate :
-         {Fate::kArrived, Fate::kChangedNothing, Fate::kLost, Fate::kDelayed, Fate::kRepeated}) {
+    for (const Fate fate : {Fate::kArrived, Fate::kLost, Fate::kDelayed, Fate::kRepeated}) {
         const auto is = [&](const auto& each) { return each.fate == fate; };
         if (!std::ranges::any_of(timeline.arrows, is)) continue;
         const ArrowStyle style = style_of(fate);
@@ -226,27 +223,9 @@ void append(Picture part, Picture& picture) {
     std::ranges::move(part.shapes, std::back_inserter(picture.shapes));
 }
 
-void move_down(Picture& picture, std::int32_t by) {
-    for (Line& line : picture.lines) {
-        line.from.y += by;
-        line.to.y += by;
-    }
-    for (Shape& shape : picture.shapes) shape.box.top += by;
-}
-
-// Removes the ids that an earlier page already uses. Duplicates occur because each page starts with
-// the last row of the previous page.
-void drop_ids(Picture& picture, std::set<std::string>& given) {
-    const auto drop = [&](Tag& tag) {
-        if (!tag.id.empty() && !given.insert(tag.id).second) tag.id.clear();
-    };
-    for (Line& line : picture.lines) drop(line.tag);
-    for (Shape& shape : picture.shapes) drop(shape.tag);
-}
-
 }  // namespace
 
-Picture lay_out(const Timeline& timeline, const LayoutOptions& options) {
+Picture lay_out(const Timeline& timeline) {
     const Arrangement arrangement(timeline);
     const Grid::Extra none(timeline.rows.size() + 1, 0);
     const std::int32_t width = Grid(arrangement, 0, none).right() + kMargin;
@@ -254,28 +233,12 @@ Picture lay_out(const Timeline& timeline, const LayoutOptions& options) {
     Picture picture{.title = clean(timeline.title), .width = width};
     const std::int32_t top = paint_header(timeline, width, picture);
     const Placed placed = place(arrangement, top);
-    append(Painter(arrangement, placed.grid, placed.routes, options).paint(), picture);
+    append(Painter(arrangement, placed.grid, placed.routes).paint(), picture);
     const std::int32_t bottom =
         paint_footer(timeline, placed.routes.without_room.size(),
                      placed.grid.feet_bottom() + kMargin / 2, width, picture);
     picture.height = bottom + kMargin;
     return picture;
-}
-
-Picture lay_out(std::span<const Timeline> pages, const LayoutOptions& options) {
-    Picture all = lay_out(pages.front(), options);
-    if (pages.size() == 1) return all;
-    std::set<std::string> given;
-    drop_ids(all, given);
-    for (const Timeline& page : pages.subspan(1)) {
-        Picture next = lay_out(page, options);
-        drop_ids(next, given);
-        move_down(next, all.height);
-        all.width = std::max(all.width, next.width);
-        all.height += next.height;
-        append(std::move(next), all);
-    }
-    return all;
 }
 
 }  // namespace assize::reports

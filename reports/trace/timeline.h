@@ -33,7 +33,6 @@ struct Timeline {
         /// The lane shows the coordinator of a transactional id, whichever broker that is.
         kTransaction,
         kPartition,  // The lane shows the leader of a partition, whichever broker that is.
-        kOther,
     };
     struct Lane {
         /// The process name from the trace, such as "broker-1". A lane that shows a role instead of
@@ -109,11 +108,10 @@ struct Timeline {
     };
 
     enum class Fate : std::uint8_t {
-        kArrived,         // The message arrived, and caused an event that is shown.
-        kChangedNothing,  // The message arrived, but changed nothing.
-        kLost,            // The message never arrived.
-        kDelayed,         // The message arrived late because of a fault.
-        kRepeated,        // The message is a retry of a message that arrived earlier.
+        kArrived,   // The message arrived, and caused an event that is shown.
+        kLost,      // The message never arrived.
+        kDelayed,   // The message arrived late because of a fault.
+        kRepeated,  // The message is a retry of a message that arrived earlier.
     };
     struct Arrow {
         RowIndex from_row;
@@ -129,7 +127,6 @@ struct Timeline {
         sim::Instant arrived_at;
         sim::EventId sent;
         std::optional<sim::EventId> arrived;
-        std::optional<std::uint64_t> message = {};  // The message's id (Message::id).
         /// The number of consecutive equal messages. It is shown as, for example, "6 times".
         std::int64_t count = 1;
     };
@@ -167,8 +164,6 @@ struct Timeline {
         MarkKind kind;
         std::string text;  // "partition {broker-1} | {broker-2 broker-3}"
         sim::EventId began;
-        /// The event that ended the fault, or std::nullopt if the fault outlasts the timeline.
-        std::optional<sim::EventId> ended;
     };
 
     /// A period in the history of a group, a consumer, a transaction or a broker, drawn beside the

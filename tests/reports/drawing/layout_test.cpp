@@ -49,7 +49,7 @@ Timeline::Arrow any_arrow(const Timeline& timeline) {
             .to_row = to,
             .to_lane = below(timeline.lanes.size()),
             .label = any_text(),
-            .fate = static_cast<Timeline::Fate>(below(5)),
+            .fate = static_cast<Timeline::Fate>(below(4)),
             .sent_at = timeline.rows[from].at,
             .arrived_at = timeline.rows[to].at,
             .sent = timeline.rows[from].event,
@@ -158,17 +158,6 @@ RC_GTEST_PROP(Layout, gives_an_id_once, ()) {
     const auto is_new = [&](const Tag& tag) { return tag.id.empty() || ids.insert(tag.id).second; };
     for (const Line& line : picture.lines) RC_ASSERT(is_new(line.tag));
     for (const Shape& shape : picture.shapes) RC_ASSERT(is_new(shape.tag));
-}
-
-RC_GTEST_PROP(Layout, puts_pages_below_each_other, ()) {
-    const std::vector<Timeline> pages{any_timeline(), any_timeline()};
-    const Picture both = lay_out(pages);
-    expect_readable(both);
-    RC_ASSERT(both.height == lay_out(pages[0]).height + lay_out(pages[1]).height);
-    std::set<std::string> ids;
-    for (const Shape& shape : both.shapes) {
-        RC_ASSERT(shape.tag.id.empty() || ids.insert(shape.tag.id).second);
-    }
 }
 
 // --- What can be found in it.

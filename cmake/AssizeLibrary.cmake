@@ -111,6 +111,11 @@ function(assize_unit target name optimisation)
     set(object "$<FILTER:$<TARGET_OBJECTS:${target}>,INCLUDE,/unity_${name}_cxx>")
     set_property(GLOBAL APPEND PROPERTY ASSIZE_OPTIMISED_OBJECTS "${object}")
   endif()
+  # Optimising instrumented code takes minutes for each unit, so only the hot units get that.
+  set(sanitized "")
+  if(optimisation STREQUAL "-Og")
+    set(sanitized -O0)
+  endif()
   if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # Passes that cost much time to compile and gain little speed in this code.
     set(passes code-hoisting crossjumping cse-follow-jumps gcse ipa-bit-cp ipa-icf ipa-vrp
@@ -129,7 +134,7 @@ function(assize_unit target name optimisation)
   # An option of a source would take it out of its group: only the group's own file can have one.
   set_source_files_properties(
     "${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/Unity/unity_${name}_cxx.cxx"
-    PROPERTIES COMPILE_OPTIONS "$<$<CONFIG:Release>:${optimisation}>")
+    PROPERTIES COMPILE_OPTIONS "$<IF:$<CONFIG:Release>,${optimisation},${sanitized}>")
 endfunction()
 
 # assize_link_optimised_units_first(PROGRAM)

@@ -9,7 +9,6 @@
 
 namespace assize::checkers {
 
-using state::kNoEvent;
 using state::Ledger;
 using state::ReadSpan;
 using state::ReadSpanEnd;

@@ -12,7 +12,6 @@ using state::CommitRequest;
 using state::kNoNumber;
 using state::Ledger;
 using state::ReadSpan;
-using state::Send;
 using state::SendRef;
 using state::TransactionFate;
 using state::Transformation;

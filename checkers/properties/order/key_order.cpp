@@ -16,7 +16,6 @@ namespace {
 
 using state::kNoNumber;
 using state::Ledger;
-using state::RecordLocation;
 using state::Send;
 using state::SendRef;
 

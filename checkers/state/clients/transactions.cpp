@@ -89,16 +89,4 @@ Transaction* Transactions::slot(const sim::Event& event, std::int64_t number) {
     return found == kNoNumber ? nullptr : &all_[found];
 }
 
-const EndRequest* Transactions::end_request_before(sim::ProcessId producer,
-                                                   sim::EventId event) const {
-    const EndRequest* last = nullptr;
-    for (const EndRequest& request : requests_) {
-        if (request.sent > event) break;
-        const bool has_arrived = request.received != kNoEvent && request.received < event;
-        if (request.producer != producer || !has_arrived) continue;
-        if (!last || request.received > last->received) last = &request;
-    }
-    return last;
-}
-
 }  // namespace assize::checkers::state

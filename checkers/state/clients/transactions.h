@@ -65,8 +65,6 @@ public:
     }
     /// Returns the requests in the order in which they were sent.
     const std::vector<EndRequest>& end_requests() const { return requests_; }
-    /// Returns the producer's last EndTxn request that arrived before `event`, or null.
-    const EndRequest* end_request_before(sim::ProcessId producer, sim::EventId event) const;
 
 private:
     using Session = std::pair<sim::ProcessId, std::uint32_t>;  // A process, and its incarnation.

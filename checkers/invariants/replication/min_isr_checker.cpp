@@ -29,8 +29,7 @@ void MinIsrChecker::on_event(const Events& event) {
         // configuration describes only the original topic.
         if (shadows_.last_deletion_named(name)) least = std::min<std::int64_t>(least, 1);
         if (fact.min_isr >= least) return;
-        violations_.add(Invariant::kMinIsrAsConfigured,
-                        about_replica(log.label, fact.broker.value()),
+        violations_.add(Invariant::kMinIsrAsConfigured, about_replica(log.label, fact.broker),
                         fmt::format("min.insync.replicas={}", least),
                         fmt::format("a leader that needs {}", fact.min_isr));
     });

@@ -8,7 +8,7 @@
 
 #include "checkers/invariants/invariant_table.h"
 #include "checkers/verdict.h"
-#include "model/types.h"
+#include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {

@@ -336,8 +336,7 @@ void Assembly::add_arrow(const Shown& shown) {
                           .arrived_at = log[*message.received].at,
                           .sent = log[message.sent].id,
                           .arrived = log[*message.received].id};
-    const auto delay = sources_.messages.delay_of(message);
-    if (delay || sources_.messages.was_held(message)) {
+    if (sources_.messages.was_delayed(message)) {
         arrow.fate = Timeline::Fate::kDelayed;
     } else if (is_repeated(message)) {
         arrow.fate = Timeline::Fate::kRepeated;

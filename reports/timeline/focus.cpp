@@ -83,7 +83,6 @@ Focus::Focus(const EventLog& log, const ProducerIds& producers,
     if (name_.empty() && !groups_.empty()) name_ = "group " + groups_.front();
     add_counterparts();
     if (partitions_.empty() && subjects_.empty()) add_partition_that_changed_most();
-    learn_names();
 }
 
 void Focus::add(const checkers::SubjectRange& range) {
@@ -150,23 +149,15 @@ void Focus::add_partition_that_changed_most() {
     if (most != changes.end()) add_partition(most->first);
 }
 
-void Focus::learn_names() {
-    for (const std::string& partition : partitions_) {
-        if (const auto name = log_.name_of(partition)) partition_names_.push_back(*name);
-    }
-}
-
 bool Focus::is_about_partition(std::size_t index) const {
-    const auto is_one = [&](EventLog::Name name) {
-        return std::ranges::find(partition_names_, name) != partition_names_.end();
+    const auto is_in_focus = [&](std::string_view name) {
+        return std::ranges::find(partitions_, name) != partitions_.end();
     };
-    if (std::ranges::any_of(log_.subjects_of(index), [&](const EventLog::Subject& subject) {
-            return is_one(subject.name);
-        })) {
-        return true;
+    for (const EventLog::Subject& subject : log_.subjects_of(index)) {
+        if (is_in_focus(log_.text(subject.name))) return true;
     }
     const auto partition = log_.text(index, "partition");
-    return partition && std::ranges::find(partitions_, *partition) != partitions_.end();
+    return partition && is_in_focus(*partition);
 }
 
 bool Focus::has_group(std::string_view group) const {

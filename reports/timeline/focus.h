@@ -57,7 +57,6 @@ private:
     void add_partition(const std::string& partition);
     void add_counterparts();
     void add_partition_that_changed_most();
-    void learn_names();
 
     const EventLog& log_;
     const ProducerIds& producers_;
@@ -66,7 +65,6 @@ private:
     std::vector<std::string> groups_;
     std::vector<std::string> transactional_ids_;
     bool is_about_all_;  // True if all groups and transactions are in focus.
-    std::vector<EventLog::Name> partition_names_;
     std::string name_;
 };
 

@@ -146,8 +146,7 @@ std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdic
     const TimelineSources sources(log, describer, verdict, options.subjects);
     const Selection selection = Selector(sources, options).select();
     Timeline timeline = Assembly(sources, options, selection).assemble();
-    timeline.title =
-        options.title.empty() ? title_of(sources.property, sources.focus) : options.title;
+    timeline.title = title_of(sources.property, sources.focus);
     if (!options.target.empty()) timeline.title = options.target + ": " + timeline.title;
     return split_into_pages(std::move(timeline), std::max<std::size_t>(options.rows_most, 2));
 }

@@ -22,7 +22,6 @@ struct TimelineOptions {
     bool all = false;
     std::size_t rows_most = 60;   // The maximum number of rows on a page.
     std::size_t lanes_most = 12;  // Beyond this limit, the lanes with the fewest rows are dropped.
-    std::string title = {};       // If empty, the title is derived from the verdict.
     /// The command that shows the omitted events. It is printed in the footer.
     std::string command = {};
     /// The value of RunSummary::target_name(). It is printed before the title.

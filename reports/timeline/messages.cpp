@@ -78,10 +78,7 @@ void Messages::learn_fault(std::size_t index) {
     const auto& id = log_[index].message;
     if (!id) return;
     struck_.insert(*id);
-    const std::string_view kind = log_.kind_of(index);
-    if (kind == sim::FrameDelayed::kName)
-        delays_[*id] += log_.number(index, &sim::FrameDelayed::by).value_or(0);
-    if (kind == sim::FrameHeld::kName) held_.insert(*id);
+    if (log_.is<sim::FrameDelayed, sim::FrameHeld>(index)) delayed_.insert(*id);
 }
 
 void Messages::learn_batch(std::size_t index) {
@@ -153,12 +150,6 @@ bool is_of_replica(const EventLog& log, std::size_t index) {
 const Message* Messages::find(std::uint64_t frame) const {
     const auto found = by_id_.find(frame);
     return found == by_id_.end() ? nullptr : &messages_[found->second];
-}
-
-std::optional<sim::Duration> Messages::delay_of(const Message& message) const {
-    const auto delay = delays_.find(message.id);
-    if (delay == delays_.end()) return std::nullopt;
-    return sim::Duration::nanoseconds(delay->second);
 }
 
 bool Messages::is_down(std::string_view process, std::size_t index) const {
@@ -279,14 +270,15 @@ const Message* Messages::produce_request_of(std::size_t append) const {
     const std::string_view broker = log_.process_of(append);
     for (auto sent = batches->second.rbegin(); sent != batches->second.rend(); ++sent) {
         if (*sent > append) continue;
-        const Message* message = sent_after(*sent, "Produce", broker);
+        const Message* message = produce_request_after(*sent, broker);
         if (message && message->received && *message->received < append) return message;
     }
     return nullptr;
 }
 
-const Message* Messages::sent_after(std::size_t index, std::string_view api,
-                                    std::string_view to) const {
+// Returns the first Produce request that was sent shortly after the event `index`, by the same
+// process. The receiver must be `to`, unless `to` is empty.
+const Message* Messages::produce_request_after(std::size_t index, std::string_view to) const {
     const auto process = log_[index].process;
     const auto sent = process ? sent_.find(process->value()) : sent_.end();
     if (sent == sent_.end()) return nullptr;
@@ -295,7 +287,7 @@ const Message* Messages::sent_after(std::size_t index, std::string_view api,
          which != sent->second.end(); ++which) {
         const Message& message = messages_[*which];
         if (log_[message.sent].at - log_[index].at > kRecently) return nullptr;
-        if (message.api == api && message.is_request && (to.empty() || message.to == to)) {
+        if (message.api == "Produce" && message.is_request && (to.empty() || message.to == to)) {
             return &message;
         }
     }

@@ -47,18 +47,10 @@ public:
     /// that API that the event's process received. As an exception, the Produce request that caused
     /// an append is found by the batch's checksum.
     const Message* cause_of(std::size_t index) const;
-    /// Returns the first `api` request that was sent shortly after the event `index`, by the same
-    /// process. The receiver must be `to`, unless `to` is empty.
-    const Message* sent_after(std::size_t index, std::string_view api, std::string_view to) const;
-    /// Returns how long faults delayed the message, or std::nullopt if they did not delay it.
-    std::optional<sim::Duration> delay_of(const Message& message) const;
-    /// Returns true if a fault held the message back until the fault ended.
-    bool was_held(const Message& message) const { return held_.contains(message.id); }
-
+    /// Returns true if a fault delayed the message, or held it back until the fault ended.
+    bool was_delayed(const Message& message) const { return delayed_.contains(message.id); }
     /// Returns true if a network rule delayed, held, dropped or corrupted the message.
     bool was_struck(const Message& message) const { return struck_.contains(message.id); }
-    /// Returns the partition that an event is about, or an empty string.
-    std::string partition_of(std::size_t index) const { return describer_.partition_of(index); }
     /// is_by_leader() returns true if the event is about a replica's log, and the replica was the
     /// leader at that time. is_by_follower() does the same for a follower.
     bool is_by_leader(std::size_t index) const;
@@ -88,6 +80,7 @@ private:
     std::optional<Sender> sender_by(const CauseRule& rule, std::size_t index) const;
     std::optional<std::size_t> follower_update_before(std::size_t index) const;
     const Message* produce_request_of(std::size_t append) const;
+    const Message* produce_request_after(std::size_t index, std::string_view to) const;
     const Message* last_received(std::size_t index, std::string_view api, bool is_request,
                                  const Sender& from) const;
     bool is_from(const Message& message, const Sender& sender) const;
@@ -102,8 +95,7 @@ private:
     std::map<std::uint32_t, std::vector<std::size_t>> taken_;
     /// The indexes of the events that sent each batch, keyed by the batch's checksum.
     std::map<std::int64_t, std::vector<std::size_t>> batches_;
-    std::map<std::uint64_t, std::int64_t> delays_;  // The delay of each frame, in nanoseconds.
-    std::set<std::uint64_t> held_;
+    std::set<std::uint64_t> delayed_;
     std::set<std::uint64_t> struck_;
     /// The indexes of the events that started or ended each process.
     std::map<std::string, std::vector<std::size_t>, std::less<>> starts_and_deaths_;

@@ -72,12 +72,12 @@ void ShownTransactions::learn_openings() {
     const auto moved = log.name_of(model::LastStableOffsetChanged::kName);
     std::set<std::string> open;  // The partitions that have an open transaction.
     for (std::size_t i = 0; moved && i < log.size(); ++i) {
-        if (openings_.contains(i)) open.insert(sources_.messages.partition_of(i));
+        if (openings_.contains(i)) open.insert(sources_.describer.partition_of(i));
         if (log[i].kind != *moved || !sources_.messages.is_by_leader(i)) continue;
         if (log.number(i, &model::LastStableOffsetChanged::last_stable_offset) ==
             log.number(i, &model::LastStableOffsetChanged::high_watermark))
             continue;
-        if (open.erase(sources_.messages.partition_of(i)) > 0) openings_.insert(i);
+        if (open.erase(sources_.describer.partition_of(i)) > 0) openings_.insert(i);
     }
 }
 

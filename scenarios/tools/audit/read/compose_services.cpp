@@ -148,11 +148,11 @@ std::map<std::string, ComposeService::Variable> ComposeService::environment(
     return all;
 }
 
-Place ComposeService::place_of_new(const std::string& variable, const std::string& value) const {
+Place ComposeService::place_of_new(const std::string& variable) const {
     const auto [file, node] = with("environment");
     return (*node)["environment"].kind == Yaml::Kind::kList
-               ? place_in(*file, *node, {"environment", "-"}, variable + "=" + value)
-               : place_in(*file, *node, {"environment", variable}, "\"" + value + "\"");
+               ? place_in(*file, *node, {"environment", "-"}, variable + "={value}")
+               : place_in(*file, *node, {"environment", variable}, "\"{value}\"");
 }
 
 std::map<std::string, std::string> ComposeService::mounts(Reading& reading) const {

@@ -45,7 +45,7 @@ struct ComposeService {
     /// Returns the variables of `env_file` and `environment`. Reports an error for a missing file.
     std::map<std::string, Variable> environment(Reading& reading) const;
     /// Returns the place in the file at which a new variable can be added.
-    Place place_of_new(const std::string& variable, const std::string& value = "{value}") const;
+    Place place_of_new(const std::string& variable) const;
     /// Maps each mount path in the container to its source. An anonymous volume has an empty
     /// source.
     std::map<std::string, std::string> mounts(Reading& reading) const;

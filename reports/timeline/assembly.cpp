@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <tuple>
 
 #include "model/facts.h"
 #include "reports/timeline/bands.h"
@@ -13,7 +12,6 @@
 #include "reports/timeline/lanes.h"
 #include "reports/timeline/periods.h"
 #include "reports/words/fill.h"
-#include "sim/stable_sort.h"
 
 namespace assize::reports {
 
@@ -153,17 +151,12 @@ std::optional<std::size_t> Assembly::lane(std::string_view process) const {
 // --- Rows.
 
 void Assembly::add_rows() {
-    for (const RowParts& row : rows_) last_of_row_.push_back(row.last());
     // Keep the list sorted. If events have the same time, the last event of a row can come before
     // the last event of the previous row.
-    for (std::size_t i = 1; i < last_of_row_.size(); ++i) {
-        last_of_row_[i] = std::max(last_of_row_[i], last_of_row_[i - 1]);
-    }
+    for (const RowParts& row : rows_)
+        last_of_row_.push_back(
+            std::max(row.last(), last_of_row_.empty() ? 0 : last_of_row_.back()));
     for (const RowParts& row : rows_) add_row(row);
-    sim::stable_sort(timeline_.marks, [](const auto& a, const auto& b) {
-        return std::tuple(a.row, a.lane) < std::tuple(b.row, b.lane);
-    });
-    sim::stable_sort(timeline_.arrows, {}, &Timeline::Arrow::to_row);
 }
 
 void Assembly::add_row(const RowParts& row) {

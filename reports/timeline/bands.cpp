@@ -9,7 +9,6 @@
 #include "model/facts.h"
 #include "reports/timeline/rows.h"
 #include "sim/network/facts.h"
-#include "sim/stable_sort.h"
 
 namespace assize::reports {
 
@@ -74,7 +73,6 @@ std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& descr
         std::ranges::sort(band.lanes);
         bands.push_back(std::move(band));
     }
-    sim::stable_sort(bands, {}, &Timeline::Band::from);
     return bands;
 }
 

@@ -18,20 +18,15 @@ std::string kind_of(const EventLog& log, std::size_t index) {
     return std::string(log.text(index, &model::MessageSent::api).value_or("message"));
 }
 
-std::set<std::size_t> lost_messages(const Messages& messages) {
-    std::set<std::size_t> lost;
-    for (const Message& message : messages.all()) {
-        if (!message.received) lost.insert(message.sent);
-    }
-    return lost;
-}
-
 }  // namespace
 
 std::vector<Timeline::Break> breaks_of(const EventLog& log, const Messages& messages,
                                        std::size_t begin, const std::vector<bool>& shown,
                                        const std::vector<std::size_t>& last_of_row) {
-    const std::set<std::size_t> lost = lost_messages(messages);
+    std::set<std::size_t> lost;  // The events that sent a message that never arrived.
+    for (const Message& message : messages.all()) {
+        if (!message.received) lost.insert(message.sent);
+    }
     const std::size_t end = begin + shown.size();
     std::vector<Timeline::Break> breaks;
     std::size_t index = begin;
@@ -83,14 +78,6 @@ std::vector<Timeline::CountOfKind> by_frequency(const std::map<std::string, std:
     for (const auto& [kind, count] : kinds) counts.push_back({kind, count});
     sim::stable_sort(counts, std::ranges::greater(), &Timeline::CountOfKind::count);
     return counts;
-}
-
-std::vector<Timeline::CountOfKind> sum_of(const std::vector<Timeline::Break>& breaks) {
-    std::map<std::string, std::int64_t> kinds;
-    for (const Timeline::Break& gap : breaks) {
-        for (const Timeline::CountOfKind& each : gap.by_kind) kinds[each.kind] += each.count;
-    }
-    return by_frequency(kinds);
 }
 
 }  // namespace assize::reports

@@ -30,7 +30,4 @@ std::string plain_name(std::string_view name);
 /// Returns the counts sorted by frequency, with the most frequent kind first.
 std::vector<Timeline::CountOfKind> by_frequency(const std::map<std::string, std::int64_t>& kinds);
 
-/// Adds up the counts of several breaks. The most frequent kind comes first.
-std::vector<Timeline::CountOfKind> sum_of(const std::vector<Timeline::Break>& breaks);
-
 }  // namespace assize::reports

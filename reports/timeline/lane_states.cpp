@@ -6,7 +6,6 @@
 #include "model/facts.h"
 #include "reports/timeline/lane_names.h"
 #include "sim/facts.h"
-#include "sim/stable_sort.h"
 
 namespace assize::reports {
 
@@ -181,59 +180,30 @@ private:
     std::size_t next_ = 0;  // The index of the next group period to process.
 };
 
-/// Collects the ranges of rows in which each lane stays in one state.
-class Intervals {
-public:
-    explicit Intervals(const Walk& walk, std::size_t lanes) : open_(lanes) {
-        for (std::size_t lane = 0; lane < lanes; ++lane) {
-            open_[lane] = {.lane = lane, .from = 0, .to = 0, .state = walk[lane].state()};
-        }
-    }
-
-    void update(const Walk& walk, std::size_t row, sim::EventId event) {
-        for (std::size_t lane = 0; lane < open_.size(); ++lane) {
-            Timeline::LaneState& open = open_[lane];
-            if (open.state == walk[lane].state()) continue;
-            close(open, row);
-            open = {
-                .lane = lane, .from = row, .to = row, .state = walk[lane].state(), .since = event};
-        }
-    }
-
-    std::vector<Timeline::LaneState> finish(std::size_t rows) {
-        for (Timeline::LaneState& open : open_) close(open, rows);
-        sim::stable_sort(closed_, [](const auto& a, const auto& b) {
-            return std::pair(a.lane, a.from) < std::pair(b.lane, b.from);
-        });
-        return std::move(closed_);
-    }
-
-private:
-    void close(Timeline::LaneState& open, std::size_t row) {
-        open.to = row;
-        if (open.from < open.to) closed_.push_back(open);
-    }
-
-    std::vector<Timeline::LaneState> open_;
-    std::vector<Timeline::LaneState> closed_;
-};
-
 }  // namespace
 
 std::vector<Timeline::LaneState> lane_states(const TimelineSources& sources,
                                              const std::vector<Timeline::Lane>& lanes,
                                              const std::vector<std::size_t>& last_of_row) {
-    const EventLog& log = sources.log;
+    const std::size_t rows = last_of_row.size();
     Walk walk(sources, lanes);
-    Intervals intervals(walk, lanes.size());
-    std::size_t index = 0;
-    for (std::size_t row = 0; row < last_of_row.size(); ++row) {
-        for (; index < log.size() && index <= last_of_row[row]; ++index) {
-            walk.on_event(index);
-            intervals.update(walk, row, log[index].id);
+    // The states of each lane. A state lasts until the last row, unless a later state ends it.
+    std::vector<std::vector<Timeline::LaneState>> by_lane(lanes.size());
+    for (std::size_t lane = 0; lane < lanes.size(); ++lane)
+        by_lane[lane].push_back({lane, 0, rows, walk[lane].state()});
+    for (std::size_t index = 0; rows > 0 && index <= last_of_row.back(); ++index) {
+        walk.on_event(index);
+        for (std::size_t lane = 0; lane < lanes.size(); ++lane) {
+            if (by_lane[lane].back().state == walk[lane].state()) continue;
+            const std::size_t row = row_of(last_of_row, index);
+            by_lane[lane].back().to = row;
+            by_lane[lane].push_back({lane, row, rows, walk[lane].state(), sources.log[index].id});
         }
     }
-    return intervals.finish(last_of_row.size());
+    std::vector<Timeline::LaneState> states;
+    for (const auto& each : by_lane) states.insert(states.end(), each.begin(), each.end());
+    std::erase_if(states, [](const Timeline::LaneState& state) { return state.from == state.to; });
+    return states;
 }
 
 }  // namespace assize::reports

@@ -1,6 +1,7 @@
 #include "reports/timeline/lanes.h"
 
 #include <algorithm>
+#include <functional>
 #include <map>
 #include <set>
 #include <tuple>
@@ -76,10 +77,8 @@ Lanes lanes_for(const EventLog& log, const LaneNames& names, const std::vector<R
     const Uses uses = uses_of(log, names, rows);
     std::vector<std::string> processes;
     for (const auto& [process, use] : uses) processes.push_back(process);
-    sim::stable_sort(processes, [&](const std::string& a, const std::string& b) {
-        const Use& of_a = uses.find(a)->second;
-        const Use& of_b = uses.find(b)->second;
-        return std::pair(of_a.is_needed, of_a.rows) > std::pair(of_b.is_needed, of_b.rows);
+    sim::stable_sort(processes, std::ranges::greater(), [&](const std::string& process) {
+        return std::pair(uses.at(process).is_needed, uses.at(process).rows);
     });
     Lanes lanes;
     while (processes.size() > most && !uses.find(processes.back())->second.is_needed) {

@@ -91,28 +91,27 @@ void take_breaks(const Timeline& whole, const Cut& cut, Timeline& page) {
 }
 
 void count(Timeline& page) {
-    page.shown_events = 0;
     for (const Timeline::Row& row : page.rows) {
         page.shown_events += 1 + static_cast<std::int64_t>(row.more.size());
     }
     page.window_events = page.shown_events;
-    for (const Timeline::Break& gap : page.breaks) page.window_events += gap.events;
-    page.left_out = sum_of(page.breaks);
+    std::map<std::string, std::int64_t> kinds;
+    for (const Timeline::Break& gap : page.breaks) {
+        page.window_events += gap.events;
+        for (const Timeline::CountOfKind& each : gap.by_kind) kinds[each.kind] += each.count;
+    }
+    page.left_out = by_frequency(kinds);
 }
 
 /// Splits a timeline into pages of at most `rows_most` rows. Each page starts with the last row of
 /// the previous page, and has its own event counts.
 /// Requires: `rows_most` is at least 2.
-std::vector<Timeline> split_into_pages(Timeline timeline, std::size_t rows_most) {
+std::vector<Timeline> split_into_pages(const Timeline& timeline, std::size_t rows_most) {
     const std::size_t rows = timeline.rows.size();
     std::vector<Cut> cuts;
     for (std::size_t first = 0; cuts.empty() || first + 1 < rows; first += rows_most - 1) {
         const std::size_t end = std::min(first + rows_most, rows);
         cuts.push_back({.first = first, .end = end, .is_last = end == rows});
-    }
-    if (cuts.size() == 1) {
-        count(timeline);
-        return {std::move(timeline)};
     }
     std::vector<Timeline> pages;
     for (const Cut& cut : cuts) {
@@ -148,7 +147,7 @@ std::vector<Timeline> make_timelines(const EventLog& log, const checkers::Verdic
     Timeline timeline = Assembly(sources, options, selection).assemble();
     timeline.title = title_of(sources.property, sources.focus);
     if (!options.target.empty()) timeline.title = options.target + ": " + timeline.title;
-    return split_into_pages(std::move(timeline), std::max<std::size_t>(options.rows_most, 2));
+    return split_into_pages(timeline, std::max<std::size_t>(options.rows_most, 2));
 }
 
 }  // namespace assize::reports

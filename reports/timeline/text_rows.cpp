@@ -52,29 +52,21 @@ std::span<const Timeline::Mark> TextRows::marks_of(std::size_t row) const {
 // --- Lane headings.
 
 std::string TextRows::heads() const {
-    TextLine line(layout_.width);
-    line.write(TextLayout::kTimeEnd - 6, "t / ms", layout_.width, U' ');
+    TextLine names(layout_.width);
+    // The line below the lane headings names the period, such as "generation 5", that each lane is
+    // in when the timeline starts.
+    TextLine periods(layout_.width);
+    bool has_periods = false;
+    names.write(TextLayout::kTimeEnd - 6, "t / ms", layout_.width, U' ');
     for (std::size_t lane = 0; lane < timeline_.lanes.size(); ++lane) {
         const std::size_t column = layout_.column(lane);
-        line.write(column, head_of(timeline_.lanes[lane]), column + layout_.lane_width - 1,
-                   glyphs_.cut_short);
+        const std::size_t end = column + layout_.lane_width - 1;
+        names.write(column, head_of(timeline_.lanes[lane]), end, glyphs_.cut_short);
+        periods.write(column, timeline_.lanes[lane].first, end, glyphs_.cut_short);
+        has_periods |= !timeline_.lanes[lane].first.empty();
     }
-    return line.text(options_.ascii) + '\n' + first_periods();
-}
-
-// Returns the line below the lane headings. It names the period, such as "generation 5", that each
-// lane is in when the timeline starts.
-std::string TextRows::first_periods() const {
-    TextLine line(layout_.width);
-    bool is_empty = true;
-    for (std::size_t lane = 0; lane < timeline_.lanes.size(); ++lane) {
-        const std::string& first = timeline_.lanes[lane].first;
-        if (first.empty()) continue;
-        is_empty = false;
-        const std::size_t column = layout_.column(lane);
-        line.write(column, first, column + layout_.lane_width - 1, glyphs_.cut_short);
-    }
-    return is_empty ? "" : line.text(options_.ascii) + '\n';
+    const std::string text = names.text(options_.ascii) + '\n';
+    return has_periods ? text + periods.text(options_.ascii) + '\n' : text;
 }
 
 // Returns a lane's heading, such as "controller-101". In a narrow lane, the heading is shortened to
@@ -112,13 +104,13 @@ std::string TextRows::row(std::size_t row) const {
     if (row == 0) {
         for (const Timeline::Band& band : timeline_.bands) {
             if (band.from == 0 && band.began < shown.event) {
-                text += banner(shown, fmt::format("still active: {}", band.text), false);
+                text += banner(row, fmt::format("still active: {}", band.text), false);
             }
         }
     }
     const std::span<const Timeline::Mark> marks = marks_of(row);
     if (!marks.empty() && !marks.front().lane) {
-        return text + banner(shown, marks.front().text, true);
+        return text + banner(row, marks.front().text, true);
     }
     TextLine line(layout_.width);
     line.write(0, fmt::format("{:>10}", milliseconds(shown.at)), layout_.width, U' ');
@@ -140,14 +132,14 @@ std::string TextRows::row(std::size_t row) const {
         end_of_marks = std::max(end_of_marks, end.value_or(0));
     }
     const std::size_t notes = std::max(layout_.notes, end_of_marks + 1);
-    below.margin = write_margin(line, notes, shown);
+    below.margin = write_margin(line, notes, row);
     return text + line.text(options_.ascii) + '\n' + lines_below(row, below);
 }
 
 /// Writes a row's notes in the margin. Returns the text that did not fit.
-std::string TextRows::write_margin(TextLine& line, std::size_t column,
-                                   const Timeline::Row& row) const {
-    const std::string all = margin(row);
+std::string TextRows::write_margin(TextLine& line, std::size_t column, std::size_t index) const {
+    const Timeline::Row& row = timeline_.rows[index];
+    const std::string all = margin(index);
     if (column + columns(all) <= layout_.width) {
         line.write(column, all, layout_.width, glyphs_.cut_short);
         return "";
@@ -195,11 +187,11 @@ std::string TextRows::lines_below(std::size_t row, const Below& below) const {
     return text;
 }
 
-std::string TextRows::margin(const Timeline::Row& row) const {
+std::string TextRows::margin(std::size_t index) const {
+    const Timeline::Row& row = timeline_.rows[index];
     std::string text = row.step ? fmt::format("({}) ", *row.step) : "";
     if (row.violation) text += "VIOLATION: ";
     text += row.note;
-    const auto index = static_cast<std::size_t>(&row - timeline_.rows.data());
     for (const Timeline::Arrow* arrow : arrows_[index]) {
         const bool is_late = arrow->fate == Timeline::Fate::kDelayed && arrow->to_row == index &&
                              arrow->from_row != index;
@@ -211,22 +203,27 @@ std::string TextRows::margin(const Timeline::Row& row) const {
     return text;
 }
 
-std::string TextRows::banner(const Timeline::Row& row, std::string_view text,
-                             bool with_time) const {
-    TextLine line(layout_.width);
-    if (with_time) {
-        line.write(0, fmt::format("{:>10}", milliseconds(row.at)), layout_.width, U' ');
-    }
-    line.fill(TextLayout::kFolds, layout_.notes - 1, glyphs_.banner);
-    const std::size_t begin = TextLayout::kFolds + 3;
-    line.put(begin, U' ');
-    const std::size_t end = line.write(
-        begin + 1, text, std::max(layout_.notes - 1, layout_.width - 12), glyphs_.cut_short);
+/// Draws a bar across the lanes, with a text that must end before the column `limit`. Returns the
+/// column after the text.
+std::size_t TextRows::draw_bar(TextLine& line, char32_t sign, std::string_view text,
+                               std::size_t limit) const {
+    line.fill(TextLayout::kFolds, layout_.notes - 1, sign);
+    const std::size_t begin = line.put(TextLayout::kFolds + 3, U' ');
+    const std::size_t end = line.write(begin, text, limit, glyphs_.cut_short);
     if (end < layout_.notes - 1) line.put(end, U' ');
+    return end;
+}
+
+std::string TextRows::banner(std::size_t row, std::string_view text, bool with_time) const {
+    TextLine line(layout_.width);
+    if (with_time)
+        line.write(0, fmt::format("{:>10}", milliseconds(timeline_.rows[row].at)), layout_.width,
+                   U' ');
+    const std::size_t end =
+        draw_bar(line, glyphs_.banner, text, std::max(layout_.notes - 1, layout_.width - 12));
     if (!with_time) return line.text(options_.ascii) + '\n';
     const std::string left = write_margin(line, std::max(layout_.notes, end + 1), row);
-    const auto index = static_cast<std::size_t>(&row - timeline_.rows.data());
-    return line.text(options_.ascii) + '\n' + lines_below(index, {.margin = left});
+    return line.text(options_.ascii) + '\n' + lines_below(row, {.margin = left});
 }
 
 // --- Breaks.
@@ -252,13 +249,8 @@ std::string TextRows::break_line(const Timeline::Break& gap) const {
     const std::size_t room = layout_.width - TextLayout::kFolds - 4;
     std::size_t kinds = 3;
     while (kinds > 0 && columns(words(kinds)) > room) kinds -= 1;
-    const std::string text = words(kinds);
     TextLine line(layout_.width);
-    line.fill(TextLayout::kFolds, layout_.notes - 1, glyphs_.fold);
-    const std::size_t begin = TextLayout::kFolds + 3;
-    line.put(begin, U' ');
-    const std::size_t end = line.write(begin + 1, text, layout_.width, glyphs_.cut_short);
-    if (end < layout_.notes - 1) line.put(end, U' ');
+    draw_bar(line, glyphs_.fold, words(kinds), layout_.width);
     return line.text(options_.ascii) + '\n';
 }
 

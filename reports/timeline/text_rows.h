@@ -51,7 +51,6 @@ private:
         /// The number of columns by which the text of the lane's event moves to the right.
         std::vector<std::size_t> shift;
     };
-    std::string first_periods() const;
     /// The texts that do not fit in a row, and are written below it.
     struct Below {
         std::vector<const Timeline::Mark*> marks = {};
@@ -61,7 +60,9 @@ private:
     std::span<const Timeline::Mark> marks_of(std::size_t row) const;
     const Timeline::Break* break_before(std::size_t row) const;
     std::string break_line(const Timeline::Break& gap) const;
-    std::string banner(const Timeline::Row& row, std::string_view text, bool with_time) const;
+    std::size_t draw_bar(TextLine& line, char32_t sign, std::string_view text,
+                         std::size_t limit) const;
+    std::string banner(std::size_t row, std::string_view text, bool with_time) const;
     void draw_lanes(TextLine& line, std::size_t row) const;
     char32_t sign_of(Timeline::LaneStateKind state) const;
     void draw_arrow(TextLine& line, std::size_t row, const Timeline::Arrow& arrow,
@@ -74,8 +75,8 @@ private:
                                          const Told& told) const;
     std::size_t room_of(std::size_t row, Timeline::LaneIndex lane) const;
     bool is_busy(std::size_t row, Timeline::LaneIndex lane) const;
-    std::string margin(const Timeline::Row& row) const;
-    std::string write_margin(TextLine& line, std::size_t column, const Timeline::Row& row) const;
+    std::string margin(std::size_t index) const;
+    std::string write_margin(TextLine& line, std::size_t column, std::size_t index) const;
     std::size_t number_of(const Timeline::Arrow& arrow) const;
     std::string label_of(const Timeline::Arrow& arrow) const;
     std::string head_of(const Timeline::Lane& lane) const;

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <nlohmann/json.hpp>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -113,10 +114,10 @@ public:
         member("processes", texts(processes_.names()));
         member("process", process_.json());
         member("changed", "\"" + changed_ + "\"");
-        write_fields();
-        write_rows("subjects", subjects_);
-        write_rows("messages", messages_);
-        write_rows("causes", causes_);
+        member("fields", fields());
+        member("subjects", array_of(subjects_));
+        member("messages", array_of(messages_));
+        member("causes", array_of(causes_));
         member("lines", "{" + lines_ + "}");
         // "texts" must be written last, because the other members add texts to it.
         member("texts", texts(texts_.names()));
@@ -201,33 +202,23 @@ private:
         return std::string(column.json());
     }
 
-    void write_fields() {
-        out_ += ",\"fields\":[";
-        for (std::size_t kind = 0; kind < fields_.size(); ++kind) {
-            out_ += kind == 0 ? "[" : ",[";
-            std::string_view comma;
-            for (FieldColumn& field : fields_[kind]) {
-                out_ += fmt::format("{}[\"{}\",\"{}\",", comma, log_.text(field.name),
-                                    letter_of(field.type));
-                out_ += field.values.json();
-                out_ += "]";
-                comma = ",";
+    std::string fields() {
+        Column all;
+        for (std::vector<FieldColumn>& columns : fields_) {
+            Column of_kind;
+            for (FieldColumn& field : columns) {
+                of_kind.raw(fmt::format(R"(["{}","{}",{}])", log_.text(field.name),
+                                        letter_of(field.type), field.values.json()));
             }
-            out_ += "]";
+            all.raw(of_kind.json());
         }
-        out_ += "]";
+        return std::string(all.json());
     }
 
-    template <std::size_t kCount>
-    void write_rows(std::string_view name, Column (&columns)[kCount]) {
-        member(name, "[");
-        std::string_view comma;
-        for (Column& column : columns) {
-            out_ += comma;
-            out_ += column.json();
-            comma = ",";
-        }
-        out_ += "]";
+    static std::string array_of(std::span<Column> columns) {
+        Column all;
+        for (Column& column : columns) all.raw(column.json());
+        return std::string(all.json());
     }
 
     const EventLog& log_;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
+#include <set>
 #include <vector>
 
 #include "reports/html/lane_data.h"
@@ -88,30 +89,23 @@ Json headline_json(const Story& story) {
             {"advice", story.advice}};
 }
 
-std::vector<sim::EventId> shown_in(const Timeline& page) {
-    std::vector<sim::EventId> shown;
-    for (const Timeline::Row& row : page.rows) {
-        shown.push_back(row.event);
-        shown.insert(shown.end(), row.more.begin(), row.more.end());
-    }
-    for (const Timeline::Mark& mark : page.marks) shown.push_back(mark.event);
-    for (const Timeline::Arrow& arrow : page.arrows) {
-        shown.push_back(arrow.sent);
-        if (arrow.arrived) shown.push_back(*arrow.arrived);
-    }
-    return shown;
-}
-
-/// Returns the sorted indexes of the events that the run's timeline shows.
-std::vector<std::size_t> slice_of(const EventLog& log, const checkers::Verdict& verdict) {
-    std::vector<std::size_t> events;
+/// Returns the indexes of the events that the run's timeline shows.
+std::set<std::size_t> slice_of(const EventLog& log, const checkers::Verdict& verdict) {
+    std::set<std::size_t> events;
+    const auto add = [&](sim::EventId id) {
+        if (const auto index = log.find(id)) events.insert(*index);
+    };
     for (const Timeline& page : make_timelines(log, verdict)) {
-        for (const sim::EventId id : shown_in(page)) {
-            if (const auto index = log.find(id)) events.push_back(*index);
+        for (const Timeline::Row& row : page.rows) {
+            add(row.event);
+            std::ranges::for_each(row.more, add);
+        }
+        for (const Timeline::Mark& mark : page.marks) add(mark.event);
+        for (const Timeline::Arrow& arrow : page.arrows) {
+            add(arrow.sent);
+            if (arrow.arrived) add(*arrow.arrived);
         }
     }
-    std::ranges::sort(events);
-    events.erase(std::unique(events.begin(), events.end()), events.end());
     return events;
 }
 

@@ -100,7 +100,7 @@ sim::Result<void, std::string> check_release(const Distribution& found,
 
 sim::Result<void, std::string> check_versions(const Distribution& found,
                                               const model::ClusterConfig& cluster) {
-    if (auto suits = check_release(found, cluster); !suits) return suits;
+    TRY(check_release(found, cluster));
     const int needed = found.is_at_least(4, 0) ? 17 : 11;
     if (found.java_release() >= needed) return {};
     return sim::Failure(fmt::format(
@@ -118,7 +118,7 @@ sim::Result<void, std::string> fetch_jars(const std::string& version,
             "the package maven), or {}",
             version, kFolderInstead));
     }
-    if (auto written = write_whole_file(folder / "pom.xml", kPomOfKafka); !written) return written;
+    TRY(write_whole_file(folder / "pom.xml", kPomOfKafka));
     // Unlike a node, Maven inherits the user's Java options, because they may configure a proxy
     // server.
     const auto fetched =
@@ -217,29 +217,28 @@ bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& clus
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress) {
-    auto found = find_java();
-    if (!found) return found;
+    Distribution found = TRY(find_java());
     std::filesystem::path folder = choice.folder;
     if (folder.empty()) {
-        found->version = choice.version;
+        found.version = choice.version;
         folder = cache_folder() / ("jars-" + choice.version);
-        TRY(check_versions(*found, cluster));
+        TRY(check_versions(found, cluster));
         TRY(make_once(folder, [&](const std::filesystem::path& part) {
             if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
             return fetch_jars(choice.version, part);
         }));
     }
-    found->jars = jars_in(folder);
-    const std::optional<std::string> version = version_of_jars(found->jars);
+    found.jars = jars_in(folder);
+    const std::optional<std::string> version = version_of_jars(found.jars);
     if (!version) {
         return sim::Failure(fmt::format(
             "there is no kafka_2.13-VERSION.jar in `{}` or its libs/: expected a version with "
             "three numbers, an unpacked binary distribution of Kafka, or a folder with its jars",
             folder.string()));
     }
-    found->version = *version;
-    found->derived = derived_folder_of(*found);
-    return check_versions(*found, cluster).map([&] { return *found; });
+    found.version = *version;
+    found.derived = derived_folder_of(found);
+    return check_versions(found, cluster).map([&] { return found; });
 }
 
 std::filesystem::path cache_folder() {

@@ -83,12 +83,10 @@ sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
         }
     }
     const std::string git(build_info().git_revision);
-    auto written = write_whole_file(folder / "audit.json", audit_json(result, git));
-    if (written) {
-        written = write_whole_file(folder / "audit.html",
-                                   to_html(audit_document(result, files), "assize audit"));
-    }
-    if (!written || junit.empty()) return written;
+    TRY(write_whole_file(folder / "audit.json", audit_json(result, git)));
+    TRY(write_whole_file(folder / "audit.html",
+                         to_html(audit_document(result, files), "assize audit")));
+    if (junit.empty()) return {};
     return write_whole_file(junit, audit_junit(result, fail_on, git));
 }
 

@@ -80,10 +80,8 @@ DoctorReport examine_installation() {
         .packages = is_installed() ? std::vector<Package>{} : inspect_packages(),
         .missing = {},
     };
-    if (report.packages) {
-        for (const Package& package : *report.packages) {
-            if (!package.version) report.missing.push_back(package.name);
-        }
+    for (const Package& package : report.packages.value_or(std::vector<Package>{})) {
+        if (!package.version) report.missing.push_back(package.name);
     }
     return report;
 }

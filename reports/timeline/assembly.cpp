@@ -128,9 +128,6 @@ Timeline Assembly::assemble() {
 void Assembly::add_lanes() {
     Lanes lanes = lanes_for(sources_.log, names_, rows_, options_.lanes_most);
     timeline_.lanes = std::move(lanes.lanes);
-    for (std::size_t i = 0; i < timeline_.lanes.size(); ++i) {
-        lanes_.emplace(timeline_.lanes[i].process, i);
-    }
     if (lanes.left_out.empty()) return;
     timeline_.omitted.push_back(fmt::format("the lanes of {}", fmt::join(lanes.left_out, ", ")));
     // Drop the rows whose events all belong to processes that did not get a lane.
@@ -144,8 +141,7 @@ void Assembly::add_lanes() {
 }
 
 std::optional<std::size_t> Assembly::lane(std::string_view process) const {
-    const auto found = lanes_.find(process);
-    return found == lanes_.end() ? std::nullopt : std::optional(found->second);
+    return find_lane(timeline_.lanes, process);
 }
 
 // --- Rows.
@@ -174,7 +170,14 @@ void Assembly::add_row(const RowParts& row) {
     for (const sim::EventId id : row.folded) show(*log.find(id));
     for (const Shown* part : row.parts) {
         show(part->index);
-        add_part(row, *part);
+        if (part->lost) {
+            add_lost(*part);
+        } else if (is_fault_of_plan(log, part->index)) {
+            add_fault(row, *part);
+        } else {
+            add_mark(*part);
+            if (part->cause) add_arrow(*part);
+        }
     }
 }
 
@@ -186,18 +189,8 @@ void Assembly::show(std::size_t index) {
     timeline_.rows.back().more.push_back(sources_.log[index].id);
 }
 
-void Assembly::add_part(const RowParts& row, const Shown& shown) {
-    if (shown.lost) {
-        add_lost(shown);
-    } else if (is_fault_of_plan(sources_.log, shown.index)) {
-        add_fault(row, shown);
-    } else {
-        add_mark(shown, names_.of(shown.index));
-        if (shown.cause) add_arrow(shown);
-    }
-}
-
-void Assembly::add_mark(const Shown& shown, std::string_view process) {
+void Assembly::add_mark(const Shown& shown) {
+    const std::string process = names_.of(shown.index);
     const auto on = lane(process);
     if (!process.empty() && !on) return;
     const std::size_t row = timeline_.rows.size() - 1;

@@ -36,10 +36,9 @@ private:
     void add_lanes();
     void add_rows();
     void add_row(const RowParts& row);
-    void add_part(const RowParts& row, const Shown& shown);
     std::string words_of_fault(std::size_t index) const;
     void add_fault(const RowParts& row, const Shown& fault);
-    void add_mark(const Shown& shown, std::string_view process);
+    void add_mark(const Shown& shown);
     std::string note_of(const RowParts& row) const;
     void add_arrow(const Shown& shown);
     void add_lost(const Shown& shown);
@@ -54,7 +53,6 @@ private:
     const LaneNames names_;
     const Selection& selection_;
     std::vector<RowParts> rows_;
-    std::map<std::string, std::size_t, std::less<>> lanes_;  // The lane index of each process.
     /// The numbers of sends that had been invoked and acknowledged, keyed by event index. Used only
     /// if the timeline is about faults.
     std::map<std::size_t, Sends> sends_;

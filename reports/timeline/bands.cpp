@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "model/facts.h"
+#include "reports/timeline/lanes.h"
 #include "reports/timeline/rows.h"
 #include "sim/network/facts.h"
 
@@ -65,10 +66,7 @@ std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& descr
             .began = log[fault.began].id};
         if (band.from >= band.to) continue;
         for (const std::string_view target : targets_of(log, fault.began)) {
-            const auto lane = std::ranges::find(lanes, target, &Timeline::Lane::process);
-            if (lane != lanes.end()) {
-                band.lanes.push_back(static_cast<std::size_t>(lane - lanes.begin()));
-            }
+            if (const auto lane = find_lane(lanes, target)) band.lanes.push_back(*lane);
         }
         std::ranges::sort(band.lanes);
         bands.push_back(std::move(band));

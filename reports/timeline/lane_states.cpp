@@ -5,6 +5,7 @@
 
 #include "model/facts.h"
 #include "reports/timeline/lane_names.h"
+#include "reports/timeline/lanes.h"
 #include "sim/facts.h"
 
 namespace assize::reports {
@@ -166,9 +167,8 @@ private:
         return false;
     }
     LaneStatus* of(std::string_view process) {
-        const auto lane = std::ranges::find(lanes_, process, &Timeline::Lane::process);
-        if (process.empty() || lane == lanes_.end()) return nullptr;
-        return &statuses_[static_cast<std::size_t>(lane - lanes_.begin())];
+        const auto lane = find_lane(lanes_, process);
+        return lane ? &statuses_[*lane] : nullptr;
     }
 
     const EventLog& log_;

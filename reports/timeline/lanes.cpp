@@ -95,4 +95,11 @@ Lanes lanes_for(const EventLog& log, const LaneNames& names, const std::vector<R
     return lanes;
 }
 
+std::optional<std::size_t> find_lane(const std::vector<Timeline::Lane>& lanes,
+                                     std::string_view process) {
+    const auto found = std::ranges::find(lanes, process, &Timeline::Lane::process);
+    if (found == lanes.end()) return std::nullopt;
+    return static_cast<std::size_t>(found - lanes.begin());
+}
+
 }  // namespace assize::reports

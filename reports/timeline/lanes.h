@@ -1,7 +1,9 @@
 #pragma once
 
 #include <cstddef>
+#include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "reports/timeline/lane_names.h"
@@ -20,5 +22,9 @@ struct Lanes {
 /// fewest rows are dropped first. A process that has an event of Weight::kMust is never dropped.
 Lanes lanes_for(const EventLog& log, const LaneNames& names, const std::vector<RowParts>& rows,
                 std::size_t most);
+
+/// Returns the index of the process's lane, or std::nullopt if the process has no lane.
+std::optional<std::size_t> find_lane(const std::vector<Timeline::Lane>& lanes,
+                                     std::string_view process);
 
 }  // namespace assize::reports

@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "reports/timeline/lane_names.h"
+#include "reports/timeline/lanes.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -45,9 +46,9 @@ std::vector<Timeline::Period> periods_of(const TimelineSources& sources,
     std::vector<Timeline::Period> periods;
     const auto add = [&](std::string_view process, std::size_t from, std::size_t to,
                          PeriodKind kind, std::string text) {
-        const auto lane = std::ranges::find(lanes, process, &Timeline::Lane::process);
-        if (lane == lanes.end()) return;
-        const Timeline::Period period{.lane = static_cast<std::size_t>(lane - lanes.begin()),
+        const auto lane = find_lane(lanes, process);
+        if (!lane) return;
+        const Timeline::Period period{.lane = *lane,
                                       .from = row_of(last_of_row, from),
                                       .to = row_of(last_of_row, to),
                                       .kind = kind,

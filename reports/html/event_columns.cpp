@@ -15,15 +15,11 @@ namespace assize::reports {
 
 namespace {
 
-// Appends the text as a JSON string. Most text needs no escaping, and bypasses the JSON library.
-void append_quoted(fmt::memory_buffer& out, std::string_view text) {
+// Returns the text as a JSON string. Most text needs no escaping, and bypasses the JSON library.
+std::string json_string(std::string_view text) {
     const bool plain = std::ranges::all_of(
         text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\' && c != '<'; });
-    if (plain) {
-        fmt::format_to(fmt::appender(out), "\"{}\"", text);
-        return;
-    }
-    out.append(json_text(text));
+    return plain ? fmt::format("\"{}\"", text) : json_text(text);
 }
 
 // A JSON array that is built one value at a time.
@@ -43,10 +39,6 @@ public:
     void raw(std::string_view json) {
         separate();
         out_.append(json);
-    }
-    void text(std::string_view text) {
-        separate();
-        append_quoted(out_, text);
     }
     std::string_view json() {
         if (out_.size() == 0) out_.push_back('[');
@@ -185,10 +177,8 @@ private:
     }
 
     void add_line(std::size_t index) {
-        fmt::memory_buffer quoted;
-        append_quoted(quoted, describer_.line(index));
         lines_ += fmt::format("{}\"{}\":{}", lines_.empty() ? "" : ",", index,
-                              std::string_view(quoted.data(), quoted.size()));
+                              json_string(describer_.line(index)));
     }
 
     void member(std::string_view name, std::string_view json) {
@@ -198,7 +188,7 @@ private:
 
     std::string texts(const std::vector<EventLog::Name>& names) const {
         Column column;
-        for (const EventLog::Name name : names) column.text(log_.text(name));
+        for (const EventLog::Name name : names) column.raw(json_string(log_.text(name)));
         return std::string(column.json());
     }
 

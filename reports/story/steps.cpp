@@ -101,17 +101,14 @@ private:
                     stop == std::string::npos ? "" : sentence.text.substr(stop + 1);
                 continue;
             }
-            if (kind.ends_with("_awaited")) sentence.text = final_sentence();
+            if (kind.ends_with("_awaited"))
+                sentence.text = "The run ends. " + as_sentence(headline_.about->summary);
             // If the headline is about an outage, the steps about the violation are less important.
             // Mark them as minor, so that they are dropped first if the story is too long.
             if (headline_.is_about_service)
                 sentence.rank = std::min(sentence.rank, StepRank::kMinor);
             add(event, std::move(sentence));
         }
-    }
-
-    std::string final_sentence() const {
-        return "The run ends. " + as_sentence(headline_.about->summary);
     }
 
     /// Returns true if an event during the outage contributed to ending the outage.

@@ -106,11 +106,8 @@ private:
         const auto [text, look] = role_of(state->second);
         if (!lane.spans.empty() && lane.spans.back().text == text) return;
         if (!lane.spans.empty()) lane.spans.back().to = now;
-        lane.spans.push_back({now, end_of_run(), text, look});
-    }
-
-    std::int64_t end_of_run() const {
-        return events_.time(events_.log.size() - 1) - events_.origin_ns;
+        const std::int64_t end_of_run = events_.time(events_.log.size() - 1) - events_.origin_ns;
+        lane.spans.push_back({now, end_of_run, text, look});
     }
 
     const StoryEvents& events_;

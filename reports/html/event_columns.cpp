@@ -35,7 +35,6 @@ public:
         number(value - last_);
         last_ = value;
     }
-    void nothing() { raw("null"); }
     void raw(std::string_view json) {
         separate();
         out_.append(json);
@@ -81,14 +80,9 @@ struct FieldColumn {
 
 char letter_of(EventLog::Value::Type type) {
     using Type = EventLog::Value::Type;
-    switch (type) {
-        case Type::kNumber: return 'n';
-        case Type::kText: return 't';
-        case Type::kFlag: return 'f';
-        case Type::kNumbers: return 'l';
-        case Type::kNothing: return 'n';
-    }
-    return 'n';
+    if (type == Type::kText) return 't';
+    if (type == Type::kFlag) return 'f';
+    return type == Type::kNumbers ? 'l' : 'n';
 }
 
 class Columns {
@@ -162,7 +156,7 @@ private:
         using Type = EventLog::Value::Type;
         if (column.type == Type::kNothing) column.type = value.type;
         if (value.type == Type::kNothing || value.type != column.type) {
-            return column.values.nothing();
+            return column.values.raw("null");
         }
         switch (value.type) {
             case Type::kNumber: return column.values.difference(value.number);

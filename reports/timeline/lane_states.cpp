@@ -159,10 +159,8 @@ private:
         return !partition_.empty() && describer_.partition_of(index) == partition_;
     }
     bool is_started_in_log(std::string_view process) const {
-        const auto started = log_.name_of(sim::ProcessStarted::kName);
-        const auto name = log_.name_of(process);
-        for (std::size_t i = 0; started && name && i < log_.size(); ++i) {
-            if (log_[i].kind == *started && log_[i].process == name) return true;
+        for (std::size_t i = 0; i < log_.size(); ++i) {
+            if (log_.is<sim::ProcessStarted>(i) && log_.process_of(i) == process) return true;
         }
         return false;
     }

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <nlohmann/json.hpp>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -14,15 +15,11 @@ namespace assize::reports {
 
 namespace {
 
-// Appends the text as a JSON string. Most text needs no escaping, and bypasses the JSON library.
-void append_quoted(fmt::memory_buffer& out, std::string_view text) {
+// Returns the text as a JSON string. Most text needs no escaping, and bypasses the JSON library.
+std::string json_string(std::string_view text) {
     const bool plain = std::ranges::all_of(
         text, [](char c) { return c >= ' ' && c <= '~' && c != '"' && c != '\\' && c != '<'; });
-    if (plain) {
-        fmt::format_to(fmt::appender(out), "\"{}\"", text);
-        return;
-    }
-    out.append(json_text(text));
+    return plain ? fmt::format("\"{}\"", text) : json_text(text);
 }
 
 // A JSON array that is built one value at a time.
@@ -38,14 +35,9 @@ public:
         number(value - last_);
         last_ = value;
     }
-    void nothing() { raw("null"); }
     void raw(std::string_view json) {
         separate();
         out_.append(json);
-    }
-    void text(std::string_view text) {
-        separate();
-        append_quoted(out_, text);
     }
     std::string_view json() {
         if (out_.size() == 0) out_.push_back('[');
@@ -88,14 +80,9 @@ struct FieldColumn {
 
 char letter_of(EventLog::Value::Type type) {
     using Type = EventLog::Value::Type;
-    switch (type) {
-        case Type::kNumber: return 'n';
-        case Type::kText: return 't';
-        case Type::kFlag: return 'f';
-        case Type::kNumbers: return 'l';
-        case Type::kNothing: return 'n';
-    }
-    return 'n';
+    if (type == Type::kText) return 't';
+    if (type == Type::kFlag) return 'f';
+    return type == Type::kNumbers ? 'l' : 'n';
 }
 
 class Columns {
@@ -113,10 +100,10 @@ public:
         member("processes", texts(processes_.names()));
         member("process", process_.json());
         member("changed", "\"" + changed_ + "\"");
-        write_fields();
-        write_rows("subjects", subjects_);
-        write_rows("messages", messages_);
-        write_rows("causes", causes_);
+        member("fields", fields());
+        member("subjects", array_of(subjects_));
+        member("messages", array_of(messages_));
+        member("causes", array_of(causes_));
         member("lines", "{" + lines_ + "}");
         // "texts" must be written last, because the other members add texts to it.
         member("texts", texts(texts_.names()));
@@ -169,7 +156,7 @@ private:
         using Type = EventLog::Value::Type;
         if (column.type == Type::kNothing) column.type = value.type;
         if (value.type == Type::kNothing || value.type != column.type) {
-            return column.values.nothing();
+            return column.values.raw("null");
         }
         switch (value.type) {
             case Type::kNumber: return column.values.difference(value.number);
@@ -184,10 +171,8 @@ private:
     }
 
     void add_line(std::size_t index) {
-        fmt::memory_buffer quoted;
-        append_quoted(quoted, describer_.line(index));
         lines_ += fmt::format("{}\"{}\":{}", lines_.empty() ? "" : ",", index,
-                              std::string_view(quoted.data(), quoted.size()));
+                              json_string(describer_.line(index)));
     }
 
     void member(std::string_view name, std::string_view json) {
@@ -197,37 +182,27 @@ private:
 
     std::string texts(const std::vector<EventLog::Name>& names) const {
         Column column;
-        for (const EventLog::Name name : names) column.text(log_.text(name));
+        for (const EventLog::Name name : names) column.raw(json_string(log_.text(name)));
         return std::string(column.json());
     }
 
-    void write_fields() {
-        out_ += ",\"fields\":[";
-        for (std::size_t kind = 0; kind < fields_.size(); ++kind) {
-            out_ += kind == 0 ? "[" : ",[";
-            std::string_view comma;
-            for (FieldColumn& field : fields_[kind]) {
-                out_ += fmt::format("{}[\"{}\",\"{}\",", comma, log_.text(field.name),
-                                    letter_of(field.type));
-                out_ += field.values.json();
-                out_ += "]";
-                comma = ",";
+    std::string fields() {
+        Column all;
+        for (std::vector<FieldColumn>& columns : fields_) {
+            Column of_kind;
+            for (FieldColumn& field : columns) {
+                of_kind.raw(fmt::format(R"(["{}","{}",{}])", log_.text(field.name),
+                                        letter_of(field.type), field.values.json()));
             }
-            out_ += "]";
+            all.raw(of_kind.json());
         }
-        out_ += "]";
+        return std::string(all.json());
     }
 
-    template <std::size_t kCount>
-    void write_rows(std::string_view name, Column (&columns)[kCount]) {
-        member(name, "[");
-        std::string_view comma;
-        for (Column& column : columns) {
-            out_ += comma;
-            out_ += column.json();
-            comma = ",";
-        }
-        out_ += "]";
+    static std::string array_of(std::span<Column> columns) {
+        Column all;
+        for (Column& column : columns) all.raw(column.json());
+        return std::string(all.json());
     }
 
     const EventLog& log_;

@@ -33,9 +33,9 @@ void ControllerNode::on_step(const metadata::MetadataDelta& delta) {
 }
 
 void ControllerNode::run(sim::Fiber& fiber) {
-    sim::TaskGroup tasks(fiber);
     bool ended = false;
     sim::Condition end;
+    sim::TaskGroup tasks(fiber);  // The tasks use the variables above until the group has ended.
     tasks.spawn([&](sim::Fiber& task) {
         controller_.run(task);
         ended = true;

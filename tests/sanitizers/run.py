@@ -77,8 +77,9 @@ def library(_) -> bool:
 
 
 def swarm(_) -> bool:
-    return logged("swarm", [0], build("asan", "assize") / "assize", "hunt", "--runs", 200,
-                  "--budget", "2h", "--seed", "commit", "--out", OUT / "swarm")
+    # A violated guarantee is left to the ordinary hunt. A crash leaves a sanitizer's report.
+    return logged("swarm", VERDICTS, build("asan", "assize") / "assize", "hunt", "--runs", 200,
+                  "--budget", "2h", "--seed", "commit", "--no-shrink", "--out", OUT / "swarm")
 
 
 def corpora(_) -> bool:

@@ -84,7 +84,6 @@ TEST(Causes, a_deleted_topic_does_not_explain_a_violation_in_its_successor) {
     ToldTrial trial;
     trial.begin();
     for (std::int64_t n = 0; n < 3; ++n) trial.write(n);
-    truncate_to_high_watermark(trial, 2);
     trial.tell("broker-3", model::TopicDeleted{3, 1, 2, "orders", ToldTrial::kTopicId});
     trial.use_topic("second-id");
     trial.begin();

@@ -30,8 +30,11 @@ public:
         separate();
         out_.append(digits.data(), digits.data() + digits.size());
     }
-    // Appends the difference between `value` and the previous value.
+    // Appends the difference between `value` and the previous value. A huge value, such as a
+    // digest, is appended as a string instead, because JavaScript could not add it up exactly.
     void difference(std::int64_t value) {
+        constexpr std::int64_t kHuge = std::int64_t{1} << 52;
+        if (value >= kHuge || value <= -kHuge) return raw(fmt::format("\"{}\"", value));
         number(value - last_);
         last_ = value;
     }

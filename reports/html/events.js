@@ -9,12 +9,13 @@ async function unpackEvents(packed) {
   return new Events(JSON.parse(await new Response(stream).text()));
 }
 
-// Adds up differences; null stays NaN.
+// Adds up differences. Null becomes NaN, and a string is a huge number that is not a difference.
 function summed(differences) {
   const numbers = new Float64Array(differences.length);
   let last = 0;
   for (let i = 0; i < numbers.length; ++i) {
-    numbers[i] = differences[i] === null ? NaN : (last += differences[i]);
+    const each = differences[i];
+    numbers[i] = typeof each === "number" ? (last += each) : Number(each ?? NaN);
   }
   return numbers;
 }

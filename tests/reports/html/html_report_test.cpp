@@ -57,6 +57,21 @@ TEST(HtmlReport, what_was_before_is_told_by_lines_of_its_own) {
     EXPECT_FALSE(all["lines"].contains("0"));
 }
 
+TEST(HtmlReport, a_huge_number_is_written_in_full_and_does_not_affect_later_differences) {
+    EventLog log;
+    std::uint64_t id = 0;
+    for (const std::uint64_t message : {5ul, 1ul << 63, 7ul}) {
+        log.add({.id = sim::EventId(++id),
+                 .at = sim::Instant::origin(),
+                 .kind = log.intern("sent"),
+                 .process = std::nullopt,
+                 .incarnation = 0,
+                 .changed = false,
+                 .message = message});
+    }
+    EXPECT_EQ(columns(log)["messages"][1], json::parse(R"([5, "-9223372036854775808", 2])"));
+}
+
 TEST(HtmlReport, ids_with_gaps_are_kept) {
     EventLog log;
     for (const std::uint64_t id : {7u, 9u}) {

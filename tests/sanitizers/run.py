@@ -78,8 +78,7 @@ def library(_) -> bool:
 
 
 def swarm(_) -> bool:
-    # A violated guarantee is left to the ordinary hunt. A crash leaves a sanitizer's report.
-    return logged("swarm", VERDICTS, build("asan", "assize") / "assize", "hunt", "--runs", 200,
+    return logged("swarm", [0], build("asan", "assize") / "assize", "hunt", "--runs", 200,
                   "--budget", "2h", "--seed", "commit", "--no-shrink", "--out", OUT / "swarm")
 
 

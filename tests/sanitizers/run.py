@@ -22,6 +22,7 @@ from build_jobs import build_jobs
 OUT = ROOT / "build/sanitizers"
 REPORTS = OUT / "reports"
 KNOWN_LEAKS = ROOT / "tests/sanitizers/library_leaks.txt"
+UNSEEN_LOCKS = ROOT / "tests/sanitizers/library_threads.txt"
 # The exit codes of a run that reached a verdict (scenarios/run/exit_code.h).
 VERDICTS = range(5)
 # A sanitized run is about ten times slower, so the throughput scenarios get a lower rate.
@@ -128,6 +129,7 @@ def main() -> int:
     for sanitizer in ("ASAN", "UBSAN", "TSAN"):
         os.environ[f"{sanitizer}_OPTIONS"] = f"log_path={REPORTS}/report:exitcode=99"
     os.environ["UBSAN_OPTIONS"] += ":print_stacktrace=1"
+    os.environ["TSAN_OPTIONS"] += f":suppressions={UNSEEN_LOCKS}"
     os.environ["LSAN_OPTIONS"] = f"suppressions={KNOWN_LEAKS}:print_suppressions=0"
 
     failed = []

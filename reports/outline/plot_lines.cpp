@@ -167,7 +167,9 @@ void PlotLines::sample_lags() {
         if (positions.empty()) return;
         std::int64_t lag = 0;
         for (const auto& [place, position] : positions) {
-            lag += std::max<std::int64_t>(0, partitions_[place].*end - position);
+            // A real client can commit any number as its offset, including a negative number.
+            const std::int64_t first_unread = std::max<std::int64_t>(0, position);
+            lag += std::max<std::int64_t>(0, partitions_[place].*end - first_unread);
         }
         keep_larger(line(plot, name), lag);
     };

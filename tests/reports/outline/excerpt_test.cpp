@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <limits>
 #include <memory>
 #include <numeric>
 #include <string>
@@ -129,6 +130,17 @@ TEST_F(ALongRun, has_no_lag_of_records_that_are_lost) {
     });
     EXPECT_EQ(line("lag", "consumer-1").front(), 5);
     EXPECT_EQ(line("lag", "consumer-1").back(), 0);
+}
+
+TEST_F(ALongRun, has_no_lag_because_of_a_negative_committed_offset) {
+    record([&](sim::Trace& trace) {
+        Teller story(trace, kThreeProcesses);
+        constexpr std::int64_t kLowest = std::numeric_limits<std::int64_t>::min();
+        story.tell(0, 0, model::OffsetCommitted{"g", "t-0", -7, "", 0, 0, 0});
+        story.tell(500, 0, model::OffsetCommitted{"g", "t-0", kLowest, "", 0, 0, 0});
+        story.tell(1000, 1, model::SendInvoked{0, "t", 0, std::nullopt, "v", 1});
+    });
+    EXPECT_EQ(std::ranges::max(line("groups", "g: not committed")), 0);
 }
 
 TEST_F(ALongRun, has_plots_with_every_send_and_with_its_one_slow_send) {

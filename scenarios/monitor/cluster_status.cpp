@@ -143,11 +143,15 @@ std::vector<MemberStatus> members_in(const model::group::GroupShard& shard,
 std::vector<GroupOffset> offsets_in(const ClusterView& view,
                                     const model::group::CommittedOffsets::Offsets& stored,
                                     model::Offset replicated) {
+    // A real client can commit any number. A number that cannot be an offset in a log has no lag,
+    // so that neither a lag nor a sum of lags can overflow.
+    constexpr std::int64_t kLargestOffset = std::int64_t{1} << 48;
     std::vector<GroupOffset> offsets;
     for (const auto& [partition, versions] : stored) {
         const auto* value = versions.as_of(replicated);
         if (!value) continue;
         offsets.push_back({partition, model::Offset(value->offset)});
+        if (value->offset < 0 || value->offset > kLargestOffset) continue;
         if (const auto* leader = view.leader(partition.topic, partition.partition)) {
             offsets.back().lag = leader->log()->high_watermark().value() - value->offset;
         }

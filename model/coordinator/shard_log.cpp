@@ -4,6 +4,7 @@
 #include <limits>
 #include <span>
 
+#include "model/delay.h"
 #include "model/log/partition_log.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/record_batch_builder.h"
@@ -59,6 +60,7 @@ ShardLog::Result<Offset> ShardLog::read_all(sim::Fiber& fiber, const Reader& rea
         const auto read = TRY(log->read(
             fiber,
             {.from = next, .max_bytes = kReadBytes, .isolation = log::FetchIsolation::kLogEnd}));
+        delay_at(fiber, DelayPoint::kCoordinatorReplay);
         std::span<const std::byte> rest = read.records.span();
         const Offset before = next;
         const bool is_ignored = bug_ == PlantedBug::kGroupsLoadedFromFirstRead &&

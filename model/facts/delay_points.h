@@ -31,6 +31,8 @@ enum class DelayPoint : std::uint8_t {
     kMarkerSend,
     kControllerEvent,
     kControllerSend,
+    kCoordinatorReplay,
+    kRebalanceCallback,
 };
 
 struct DelayPointInfo {
@@ -69,8 +71,12 @@ inline constexpr auto kDelayPoints = std::to_array<DelayPointInfo>({
     {"controller_event", "an event of the controller",
      "the event queue of QuorumController; ControllerEventThread"},
     {"controller_send", "a request of the controller to a broker", "RequestSendThread"},
+    {"coordinator_replay", "the replay of records that a loading coordinator has read",
+     "CoordinatorLoaderImpl; KafkaScheduler: load-txns-for-partition"},
+    {"rebalance_callback", "a rebalance callback of a consumer",
+     "the application's thread: ConsumerRebalanceListener"},
 });
-static_assert(kDelayPoints.size() == static_cast<std::size_t>(DelayPoint::kControllerSend) + 1);
+static_assert(kDelayPoints.size() == static_cast<std::size_t>(DelayPoint::kRebalanceCallback) + 1);
 
 constexpr const DelayPointInfo& info_of(DelayPoint point) {
     return kDelayPoints[static_cast<std::size_t>(point)];

@@ -10,6 +10,7 @@
 #include "checkers/core/checker_assert.h"
 #include "reports/story/headline.h"
 #include "scenarios/batch/observers/probes/probes.h"
+#include "scenarios/batch/observers/race_recorder.h"
 #include "scenarios/batch/observers/witness_shape.h"
 #include "scenarios/batch/results/hunt_result.h"
 #include "sim/running_hash.h"
@@ -114,10 +115,10 @@ void set_ending(Outcome& outcome, const RunResult& result) {
 }
 
 /// Adds an observer to a run. `observer` is valid from the start of the run until its verdict.
-template <class Observer>
-void observe_with(const Observer*& observer, RunOptions& options) {
-    options.observers.push_back([&observer](sim::Trace& trace) {
-        auto made = std::make_unique<Observer>(trace);
+template <class Observer, class... Arguments>
+void observe_with(const Observer*& observer, RunOptions& options, const Arguments&... arguments) {
+    options.observers.push_back([&observer, &arguments...](sim::Trace& trace) {
+        auto made = std::make_unique<Observer>(trace, arguments...);
         observer = made.get();
         return made;
     });
@@ -163,6 +164,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     Outcome outcome;
     const WitnessShapes* shapes = nullptr;
     const ProbeRecorder* probes = nullptr;
+    const RaceRecorder* recorder = nullptr;
     options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
     options.max_time = limits.max_time;
     options.caveats = limits.caveats;
@@ -170,6 +172,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
     if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
     observe_with(shapes, options);
     observe_with(probes, options);
+    observe_with(recorder, options, plan.faults);
     options.on_verdict = [&](const checkers::Verdict& verdict) {
         outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
             return shapes->signature(each.name, each.witness);
@@ -180,6 +183,7 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
                 {.property = each.name, .signature = {}, .summary = each.summary});
         }
         outcome.probes = probes->reached();
+        for (const std::string& race : recorder->reached()) outcome.probes.push_back(race);
         for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
         outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
     };

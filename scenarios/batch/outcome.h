@@ -49,7 +49,7 @@ struct Outcome {
     std::string why = {};  // The reason if the run is inconclusive or incomplete.
     std::uint64_t trace_hash = 0;
     std::vector<Failure> failures = {};    // The most important failure comes first.
-    std::vector<std::string> probes = {};  // The coverage probes that the run reached, sorted.
+    std::vector<std::string> probes = {};  // The coverage probes and races that the run reached.
     RunStats stats = {};
     std::vector<std::string> caveats = {};  // The known causes of the run's violations, sorted.
     /// True if a known cause of violations occurred whose effects are not limited to one part of

@@ -14,9 +14,14 @@ namespace assize::scenarios {
 EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools& tools) {
     const auto& delay = std::get<fault::Delay>(action);
     const World& world = tools.world;
+    const bool is_in_client = delay.point == model::DelayPoint::kRebalanceCallback;
+    const auto has_point = [&](const std::string& name) {
+        return is_in_client ? world.user_of(name) != nullptr
+                            : format::parse_node_name(name).has_value();
+    };
     const auto names = TRY(resolve_such(
-        world, delay.target, "is no broker or controller",
-        [](const std::string& name) { return format::parse_node_name(name).has_value(); }));
+        world, delay.target, is_in_client ? "is no simulated client" : "is no broker or controller",
+        has_point));
     const auto rule = std::make_shared<sim::DelayRule>();
     rule->point = static_cast<std::uint8_t>(delay.point);
     rule->by = delay.by;

@@ -51,6 +51,8 @@ Fields<PipelinePlan> fields_of(TableOf<PipelinePlan>) {
         field<&P::abort_ratio, ChanceCodec>(
             "abort_ratio",
             "the share of transactions that the application aborts and repeats; default: 0%"),
+        field<&P::dropped_keys, ChanceCodec>(
+            "dropped_keys", "the share of keys whose records produce no output; default: 0%"),
         field<&P::offsets, WordCodec<PipelineOffsets, kPipelineOffsetsWords>>(
             "offsets",
             "the way to commit input offsets: \"in_transaction\" with the outputs, or "

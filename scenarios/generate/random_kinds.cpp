@@ -408,7 +408,9 @@ std::vector<model::DelayPoint> delay_points_of(const ClusterScenario& cluster, O
             case DelayPoint::kGroupEvent: return work.groups;
             case DelayPoint::kVerificationCallback:
             case DelayPoint::kMarkerSend: return work.transactions;
+            case DelayPoint::kRebalanceCallback: return false;  // This point is in the clients.
             case DelayPoint::kCoordinatorLoad:
+            case DelayPoint::kCoordinatorReplay:
             case DelayPoint::kCoordinatorUnload: return work.groups || work.transactions;
             default: return is_met(need_of(fault::Delay{.target = {}, .point = point}), cluster);
         }

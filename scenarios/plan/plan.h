@@ -187,6 +187,9 @@ struct PipelinePlan {
     std::string transactional_id = {};   // Each worker appends its number to this id.
     std::int32_t records_per_transaction = 100;
     sim::Chance abort_ratio = sim::Chance::never();
+    /// The share of the keys whose records produce no output. A hash of the key decides. If all
+    /// inputs of a transaction are dropped, the transaction contains only offsets.
+    sim::Chance dropped_keys = sim::Chance::never();
     PipelineOffsets offsets = PipelineOffsets::kInTransaction;
     /// If false, the workers do not pass the consumer's group metadata to their transactions
     /// (KIP-447).

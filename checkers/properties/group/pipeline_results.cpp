@@ -69,8 +69,10 @@ std::int64_t committed_copies(const Ledger& ledger, SendRef result) {
 
 void take_results(GroupPartition& history, const Ledger& ledger) {
     history.inputs.resize(history.read_spans.size());
+    std::map<std::int64_t, std::vector<SendRef>> dropped;  // By offset.
     for (std::size_t i = 0; i < history.read_spans.size(); ++i) {
         const ReadSpan& read_span = *history.read_spans[i];
+        std::vector<state::Processing> inputs;
         for (const Transformation& made : read_span.transformed) {
             const SendRef result = result_of(ledger, read_span, made);
             std::int64_t copies = committed_copies(ledger, result);
@@ -79,10 +81,17 @@ void take_results(GroupPartition& history, const Ledger& ledger) {
                 history.undecided.insert(made.offset);
             }
             for (; copies > 0; --copies) {
-                history.inputs[i].push_back(
-                    {.offset = made.offset, .event = made.event, .send = made.input});
+                inputs.push_back({.offset = made.offset, .event = made.event, .send = made.input});
             }
         }
+        // An input that the pipeline drops has no effect that could be repeated, so it counts once.
+        for (const state::Processing& each : read_span.processed) {
+            if (std::ranges::count(dropped[each.offset], each.send) > 0) continue;
+            dropped[each.offset].push_back(each.send);
+            inputs.push_back(each);
+        }
+        sim::stable_sort(inputs, {}, [](const state::Processing& each) { return each.event; });
+        for (const state::Processing& each : inputs) history.inputs[i].push_back(each);
         history.processed[i] = &history.inputs[i];
     }
 }

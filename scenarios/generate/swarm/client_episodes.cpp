@@ -30,7 +30,8 @@ void producer_is_late(Episode& episode, Draws& draws) {
     producer.records.reset();  // Remove any record limit that an earlier episode has set.
     std::string api = "Produce";
     if (producer.transactional_id && draws.percent(50)) {
-        api = draws.one_of({"EndTxn", "EndTxn", "EndTxn", "AddPartitionsToTxn", "WriteTxnMarkers"});
+        api = draws.one_of(
+            {"EndTxn", "EndTxn", "AddPartitionsToTxn", "WriteTxnMarkers", "WriteTxnMarkers"});
     }
     if (api == "WriteTxnMarkers" && draws.percent(60)) return repeat_late_marker(episode, draws);
     const bool gives_up = api == "Produce" && draws.percent(70);
@@ -56,29 +57,6 @@ void producer_is_late(Episode& episode, Draws& draws) {
         producer.records = active * *producer.rate / 1_s + draws.number(1, 4);
     }
     episode.wait(late.by + 500_ms);
-}
-
-void member_is_late(Episode& episode, Draws& draws) {
-    const auto members = draws.in_any_order<Target>({"member(billing, 0)", "member(billing, 1)"});
-    const Target& member = members.front();
-    const sim::Duration silence = draws.duration(1500_ms, 4_s);
-    fault::Message late = delayed_requests(
-        draws.one_of({"OffsetCommit", "OffsetCommit", "Heartbeat", "JoinGroup"}), silence);
-    late.from = {member};
-    if (late.api != "OffsetCommit" &&
-        format::has_consumer_protocol(episode.scenario().consumers.back())) {
-        late.api = "ConsumerGroupHeartbeat";
-    }
-    const fault::Message damaged{.api = "Heartbeat",
-                                 .side = fault::Message::Side::kResponse,
-                                 .to = {member},
-                                 .fate = fault::Message::Fate::kCorrupt};
-    const fault::Pause pause{member};
-    const fault::Cut cut{.from = {member}, .to = {"brokers"}};
-    episode.add(draws.one_of<FaultAction>({pause, pause, pause, cut, late, damaged}), silence);
-    // Sometimes crash the other member, so that the group rebalances without the silent member.
-    if (draws.percent(30)) episode.add(fault::Crash{members.back()}, 100_ms);
-    episode.wait(silence + 1_s);
 }
 
 void commit_is_late(Episode& episode, Draws& draws) {

@@ -268,31 +268,6 @@ void absence_is_long(Episode& episode, Draws& draws) {
     episode.wait(absence + 1_s);
 }
 
-void coordinator_moves(Episode& episode, Draws& draws) {
-    const Scenario& scenario = episode.scenario();
-    std::vector<TopicPlan> topics;
-    for (const char* name : {"__consumer_offsets", "__transaction_state"}) {
-        if (const auto topic = format::find_topic(scenario, name)) topics.push_back(*topic);
-    }
-    topics = draws.some_of(topics, 60);
-    if (draws.percent(50)) topics.push_back(scenario.topics.front());
-    for (std::int32_t moves = draws.number(1, 3); moves > 0; --moves) {
-        for (const TopicPlan& topic : topics) {
-            const std::string partition =
-                topic.name + "-" + std::to_string(draws.number(0, topic.partitions - 1));
-            const ReplicaIds replicas =
-                draw_replicas(scenario.cluster, topic.replication_factor, draws);
-            episode.add(fault::Reassign{.partition = partition, .replicas = replicas});
-            episode.wait(draws.duration(10_ms, 100_ms));
-            episode.add(fault::ElectLeader{.partition = partition});
-            if (!draws.percent(25)) continue;
-            const FaultAction stop = draw_stop("leader(" + partition + ")", draws);
-            episode.add(stop, draws.duration(100_ms, 2_s));
-        }
-        episode.wait(draws.duration(50_ms, 700_ms));
-    }
-}
-
 void topic_is_recreated(Episode& episode, Draws& draws) {
     TopicPlan topic = episode.scenario().topics.front();
     if (draws.percent(50)) topic.assignment.clear();

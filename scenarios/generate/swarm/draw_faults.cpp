@@ -6,6 +6,7 @@
 
 #include "scenarios/generate/swarm/episode.h"
 #include "scenarios/generate/swarm/features.h"
+#include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/plan/topology.h"
 
 namespace assize::scenarios {
@@ -141,15 +142,12 @@ auto draw_episode_kind(const Features& features, const Scenario& scenario, Draws
     using namespace episodes;
     const bool has_elections = format::names_of_voters(scenario).size() > 1;
     if (has_elections && draws.split("voters").percent(12)) return &voters_fail_in_turn;
-    const bool has_coordinators = features.has_groups() || features.has_transactions();
-    if (has_coordinators && draws.split("coordinator").percent(15)) return &coordinator_moves;
     if (features.has_zookeeper() && draws.percent(50)) {
         if (features.zookeepers > 1 && draws.percent(30)) return &ensemble_synchronizes;
         return draws.one_of({&controller_is_replaced, &broker_bounces, &sessions_expire});
     }
     if (features.pipeline && draws.percent(30)) return &commit_is_late;
     if (features.transactions && draws.percent(70)) return &producer_is_late;
-    if (features.groups && draws.percent(60)) return &member_is_late;
     if (draws.percent(35)) return &leadership_moves;
     if (draws.percent(40)) return &isr_change_is_late;
     if (draws.percent(65)) return draws.one_of({&replicas_fail_in_turn, &nodes_fail_together});
@@ -157,8 +155,8 @@ auto draw_episode_kind(const Features& features, const Scenario& scenario, Draws
 }
 
 /// Repeats one kind of episode (a sequence of related faults) as often as it fits into the faults
-/// phase. Each repetition makes new random choices.
-void add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
+/// phase. Each repetition makes new random choices. Returns the time at which the last one ends.
+sim::Duration add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenario) {
     constexpr sim::Duration kAfterLast = 200_ms;
     Episode first(scenario, draws.duration(0_s, 500_ms));
     kind(first, draws);
@@ -168,8 +166,8 @@ void add_episodes(void (*kind)(Episode&, Draws&), Draws draws, Scenario& scenari
         end_faults(longer, end + kAfterLast);
         Episode next(longer, end + draws.duration(1_s, 3_s));
         kind(next, draws);
+        if (next.now() + kAfterLast > scenario.phases.faults) return end + kAfterLast;
         end = next.now();
-        if (end + kAfterLast > scenario.phases.faults) return;
         scenario = std::move(longer);
     }
 }
@@ -234,6 +232,8 @@ void erase_timeouts(model::config::Settings& config) {
 
 void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario) {
+    if (features.early_end)
+        length = source.split("length").duration(kShortestFaultsOfSwarm, length);
     draw_phases(features, length, source.split("phases"), scenario);
     Draws draws = source.split("shape");
     const Draws of_episode = source.split("episode");
@@ -245,11 +245,17 @@ void draw_faults(const Features& features, sim::Duration length, const Draws& so
     }
     // This episode takes more than a minute, so it is rare and runs without other faults.
     if (features.groups && draws.percent(features.small_limits ? 4 : 1)) {
-        return add_episodes(episodes::absence_is_long, of_episode, scenario);
+        add_episodes(episodes::absence_is_long, of_episode, scenario);
+        return;
     }
-    const bool has_episode = draws.percent(65);
+    const bool has_episode = features.races || draws.percent(65);
     if (has_episode) {
-        add_episodes(draw_episode_kind(features, scenario, draws), of_episode, scenario);
+        const sim::Duration end =
+            features.races
+                ? draw_races(features, source.split("races"), scenario)
+                : add_episodes(draw_episode_kind(features, scenario, draws), of_episode, scenario);
+        // The producers stop when the phase ends, so no later traffic repairs the damage.
+        if (features.early_end) scenario.phases.faults = std::max(end, kShortestFaultsOfSwarm);
     }
     // Other faults often disturb the sequence of an episode, so most episodes run alone.
     const bool needs_streams = !has_episode || features.bad_disks || features.bad_clocks;
@@ -266,6 +272,11 @@ void draw_recreation(Draws draws, Scenario& scenario) {
     // Turn off automatic topic creation. Otherwise the first Metadata request after the deletion
     // would recreate the topic with the brokers' defaults.
     scenario.cluster.config["auto.create.topics.enable"] = "false";
+    // The races were drawn before the topic got its final settings.
+    for (FaultPlan& each : scenario.faults) {
+        if (auto* create = std::get_if<fault::CreateTopic>(&each.action))
+            create->topic = scenario.topics.front();
+    }
     const sim::Duration third = scenario.phases.faults / 3;
     for (std::int32_t i = draws.one_of({1, 1, 1, 0}); i < 2; ++i) {
         Episode episode(scenario, draws.duration(i == 0 ? 0_s : third / 2, third * (i + 1)));

@@ -168,8 +168,8 @@ void migrate_group(ConsumerScenario member, Draws draws, Scenario& scenario) {
         draws.one_of({"upgrade", "downgrade", "disabled"});
 }
 
-/// Adds a second topic. The group members subscribe to both topics, by name or by pattern. In some
-/// runs, one member subscribes only to the first topic.
+/// Adds a second topic. The groups and pipelines subscribe to both topics, by name or by pattern.
+/// In some runs, one member subscribes only to the first topic.
 void add_second_topic(Draws draws, Scenario& scenario) {
     const std::string first = scenario.topics.front().name;
     const TopicPlan topic{.name = "returns",
@@ -178,6 +178,11 @@ void add_second_topic(Draws draws, Scenario& scenario) {
     scenario.topics.push_back(topic);
     scenario.producers.push_back(
         {.topic = topic.name, .rate = 1, .config = scenario.producers.front().config});
+    // The new records have no keys, so a compacted topic would reject their outputs.
+    for (PipelinePlan& each : scenario.pipelines) {
+        if (!scenario.topics.front().config.contains("cleanup.policy"))
+            each.from.push_back(topic.name);
+    }
     std::vector<ConsumerScenario> others;
     for (ConsumerScenario& each : scenario.consumers) {
         if (!each.group) continue;
@@ -271,7 +276,7 @@ void draw_rare_settings(const Features& features, const Draws& source, Scenario&
                       source.split("migration"), scenario);
     }
     // Runs with security get no second topic, because the ACLs cover only the first topic.
-    if (features.groups && !features.security && draws.percent(30)) {
+    if (features.has_groups() && !features.security && draws.percent(30)) {
         add_second_topic(source.split("second topic"), scenario);
     }
     if (features.security && draws.percent(30)) {

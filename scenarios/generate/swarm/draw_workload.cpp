@@ -193,7 +193,26 @@ void add_pipeline(const Features& features, Draws draws, Scenario& scenario) {
                                               {"max.block.ms", "4000"}}};
     draw_protocol(features, draws, pipeline.consumer_config);
     if (features.retention || features.compaction) pipeline.producer_config["batch.size"] = "1024";
+    if (draws.percent(30)) pipeline.dropped_keys = sim::Chance::percent(draws.one_of({50u, 80u}));
     scenario.pipelines.push_back(std::move(pipeline));
+}
+
+/// Makes the applications about as slow as their input. They are then in the middle of a poll's
+/// records when a rebalance or a fault happens, but they can still catch up after the faults.
+void slow_down_applications(Draws draws, Scenario& scenario) {
+    std::int64_t rate = 0;
+    for (const ProducerScenario& each : scenario.producers) rate += *each.rate * each.count;
+    // Five records take less time than the shortest max.poll.interval.ms.
+    const sim::Duration time = std::min(150_ms, 1_ms * (draws.number(400, 1000) / rate));
+    for (ConsumerScenario& each : scenario.consumers) {
+        if (!each.group) continue;
+        each.processing = time;
+        each.config["max.poll.records"] = "5";
+    }
+    for (PipelinePlan& each : scenario.pipelines) {
+        each.processing = time;
+        each.consumer_config["max.poll.records"] = "5";
+    }
 }
 
 }  // namespace
@@ -222,6 +241,7 @@ void draw_workload(const Features& features, const Draws& source, Scenario& scen
         }
     }
     if (features.pipeline) add_pipeline(features, source.split("pipeline"), scenario);
+    if (features.slow_applications) slow_down_applications(source.split("slow"), scenario);
     if (!features.unsafe_clients || !source.split("commits").percent(30)) return;
     for (ConsumerScenario& each : scenario.consumers) {
         if (each.group) each.commit_leader_epoch = false;

@@ -81,10 +81,6 @@ void disk_is_behind(Episode& episode, Draws& draws);
 /// For about a minute, one broker is down and the groups have no members. Kafka needs at least a
 /// minute before it deletes committed offsets and old metadata.
 void absence_is_long(Episode& episode, Draws& draws);
-/// A coordinator's partition is reassigned several times, sometimes together with a partition of an
-/// ordinary topic.
-/// Requires: The scenario has groups or transactions.
-void coordinator_moves(Episode& episode, Draws& draws);
 /// The first topic is deleted and created again. A broker or a client may miss both changes.
 void topic_is_recreated(Episode& episode, Draws& draws);
 
@@ -106,9 +102,6 @@ void ensemble_synchronizes(Episode& episode, Draws& draws);
 
 /// A producer's requests arrive after the producer has retried them or has given up on them.
 void producer_is_late(Episode& episode, Draws& draws);
-/// A group member is silent for about one session timeout, and then returns.
-/// Requires: Features::groups is set.
-void member_is_late(Episode& episode, Draws& draws);
 /// A pipeline's worker stops while its commit is in flight.
 /// Requires: Features::pipeline is set.
 void commit_is_late(Episode& episode, Draws& draws);

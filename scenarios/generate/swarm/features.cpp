@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 
 namespace assize::scenarios {
@@ -15,17 +16,22 @@ struct Feature {
     std::string_view words;
     std::uint32_t percent;  // The default percentage of runs that use the feature.
     std::uint32_t percent_with_transactions = percent;
+    /// The least percentage in runs with races. Many steps and changes need the feature.
+    std::uint32_t percent_with_races = 0;
 };
 
-/// Transactions and the pipeline must come first, because the probabilities of the other features
-/// depend on them.
+/// Races, transactions and the pipeline must come first, because the probabilities of the other
+/// features depend on them.
 constexpr auto kFeatures = std::to_array<Feature>({
-    {&Features::transactions, "transactions", "transactions", 25},
-    {&Features::pipeline, "pipeline", "a pipeline", 12},
-    {&Features::groups, "groups", "groups", 30, 45},
-    {&Features::compaction, "compaction", "compaction", 10, 20},
-    {&Features::retention, "retention", "retention", 10, 15},
-    {&Features::recreation, "recreation", "a topic that is created again", 6},
+    {&Features::races, "races", "races", 35},
+    {&Features::transactions, "transactions", "transactions", 25, 25, 35},
+    {&Features::pipeline, "pipeline", "a pipeline", 12, 12, 15},
+    {&Features::groups, "groups", "groups", 30, 45, 55},
+    {&Features::compaction, "compaction", "compaction", 10, 20, 15},
+    {&Features::retention, "retention", "retention", 10, 15, 15},
+    {&Features::recreation, "recreation", "a topic that is created again", 6, 6, 15},
+    {&Features::slow_applications, "slow_applications", "slow applications", 15},
+    {&Features::early_end, "early_end", "an early end", 25, 25, 35},
     {&Features::small_limits, "small_limits", "small limits", 20},
     {&Features::unsafe_clients, "unsafe_clients", "unsafe clients", 15},
     {&Features::unsafe_cluster, "unsafe_cluster", "an unsafe cluster", 15},
@@ -54,10 +60,12 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
     for (const Feature& each : kFeatures) {
         const auto given = chances.find(each.name);
         const sim::Chance usual = sim::Chance::percent(
-            features.has_transactions() ? each.percent_with_transactions : each.percent);
+            std::max(features.has_transactions() ? each.percent_with_transactions : each.percent,
+                     features.races ? each.percent_with_races : 0));
         features.*each.is_used =
             draws.split(each.name).happens(given == chances.end() ? usual : given->second);
     }
+    if (features.default_timeouts) features.races = features.early_end = false;
     return features;
 }
 

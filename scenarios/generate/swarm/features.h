@@ -32,7 +32,10 @@ struct Features {
     bool bad_disks = false;
     bool bad_clocks = false;
     bool security = false;
-    bool delays = false;  // Work inside nodes is delayed.
+    bool delays = false;     // Work inside nodes is delayed.
+    bool races = false;      // The run has races (see races.h) instead of an episode.
+    bool early_end = false;  // The faults phase is shorter, and ends with its last race or episode.
+    bool slow_applications = false;
     bool rare_settings = false;
     bool rare_faults = false;
     bool lasting_faults = false;
@@ -66,6 +69,9 @@ void draw_workload(const Features& features, const Draws& source, Scenario& scen
 /// independent random faults. Also draws the times at which group members are slow.
 void draw_faults(const Features& features, sim::Duration length, const Draws& source,
                  Scenario& scenario);
+/// Adds as many races (see races.h) as fit into the faults phase. Returns a time just after the
+/// change of the last race. At that time, the race's step may still be open.
+sim::Duration draw_races(const Features& features, Draws draws, Scenario& scenario);
 /// Adds delays inside nodes. Most delays start close to an existing fault of the scenario.
 void draw_delays(const Features& features, Draws draws, Scenario& scenario);
 /// Draws values for settings that the other draw_ functions do not set. May also add a second topic

@@ -6,6 +6,7 @@
 
 #include "reports/json/json_text.h"
 #include "scenarios/batch/results/failure_json.h"
+#include "scenarios/generate/swarm/races.h"
 
 #include <algorithm>
 
@@ -120,6 +121,11 @@ std::string to_hunt_json(HuntResult result, const std::string& git) {
     Json json{{"schema", kSchema}, {"git", git}, {"completed", is_complete}};
     JsonMembers document(json, JsonMembers::Direction::kWrite);
     members(document, result);
+    for (const races::Step& step : races::all_steps()) {
+        for (const std::string_view change : races::missing_changes(step, result.probes)) {
+            if (!result.sessions) json["missing_races"][step.name].push_back(change);
+        }
+    }
     return reports::json_text(json, reports::JsonLayout::kDocument);
 }
 

@@ -17,6 +17,7 @@
 #include "scenarios/batch/attempt.h"
 #include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/console/build_info.h"
+#include "scenarios/generate/swarm/races.h"
 #include "scenarios/run/run_folder.h"
 #include "sim/stable_sort.h"
 
@@ -350,6 +351,23 @@ private:
         for (const std::string& each : sessions.notes) document_.paragraph(as_sentence(each));
     }
 
+    void add_races() {
+        std::size_t all = 0;
+        std::size_t reached = 0;
+        std::vector<Document::Row> rows;
+        for (const races::Step& step : races::all_steps()) {
+            const auto missing = races::missing_changes(step, result_.probes);
+            all += step.changes.size();
+            reached += step.changes.size() - missing.size();
+            if (!missing.empty())
+                rows.push_back({step.name, fmt::format("{}", fmt::join(missing, ", "))});
+        }
+        document_.paragraph(fmt::format(
+            "The runs reached {} of {} races between a step and a change.", reached, all));
+        document_.heading("Races that no run reached", Document::Level::kDetail);
+        document_.table({"step", "changes"}, std::move(rows));
+    }
+
     void add_coverage() {
         document_.heading("Coverage", Document::Level::kDetail);
         document_.paragraph(fmt::format(
@@ -369,7 +387,9 @@ private:
         document_.paragraph(fmt::format(
             "The runs reached {} of {} rare states (probes). The last new state or failure came in "
             "run {}.",
-            result_.probes.size(), all_probes().size(), grouped(result_.last_new_run)));
+            all_probes().size() - missing_probes(result_).size(), all_probes().size(),
+            grouped(result_.last_new_run)));
+        add_races();
         document_.heading("Rare states that no run reached", Document::Level::kDetail);
         std::vector<Document::Row> rows;
         for (const Probe& each : missing_probes(result_))

@@ -19,6 +19,7 @@
 #include "scenarios/workloads/producer/transactional_writer.h"
 #include "scenarios/workloads/record_facts.h"
 #include "sim/fiber.h"
+#include "sim/running_hash.h"
 
 namespace assize::scenarios {
 
@@ -105,6 +106,7 @@ private:
     bool transform_all(sim::Fiber& fiber, const Records& records);
     bool transform(sim::Fiber& fiber, const model::TopicPartition& partition,
                    const model::wire::Record& record);
+    bool is_dropped(const model::wire::Record& record) const;
     bool send(sim::Fiber& fiber, const model::TopicPartition& partition,
               const model::wire::Record& record);
     bool end_transaction(sim::Fiber& fiber);
@@ -221,13 +223,22 @@ bool PipelineWorker::transform(sim::Fiber& fiber, const model::TopicPartition& p
     }
     const sim::Duration time = plan_.processing + lasting_.state.slowed_by;
     if (time > sim::Duration::zero()) fiber.sleep(time);
-    if (!send(fiber, partition, record)) {
+    if (is_dropped(record)) {
+        emit_processed(fiber.incarnation(), plan_.group, partition, record.offset,
+                       identity(record));
+    } else if (!send(fiber, partition, record)) {
         settle(fiber, writer_.abort(fiber));
         return false;
     }
     inputs_.on_transformed(partition, record);
     transformed_ += 1;
     return transformed_ < plan_.records_per_transaction || end_transaction(fiber);
+}
+
+bool PipelineWorker::is_dropped(const model::wire::Record& record) const {
+    sim::RunningHash hash;
+    hash.add(record.key ? record.key->text() : std::string_view());
+    return hash.value() % sim::Chance::always().per_million() < plan_.dropped_keys.per_million();
 }
 
 /// Returns false if the producer rejects the output. Then the transaction can only be aborted.

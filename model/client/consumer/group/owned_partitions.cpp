@@ -1,6 +1,7 @@
 #include "model/client/consumer/group/owned_partitions.h"
 
 #include "model/client/consumer/group/group_facts.h"
+#include "model/delay.h"
 #include "model/facts/group_client.h"
 #include "sim/process.h"
 
@@ -26,6 +27,7 @@ void OwnedPartitions::assign(sim::Fiber& fiber, const MemberIdentity& member,
              .subjects = {group_subject(fiber.incarnation(), group_, generation)}});
         assignment_.add(partition, metadata_);
     }
+    delay_at(fiber, DelayPoint::kRebalanceCallback);
     if (listener_) listener_->on_partitions_assigned(fiber, partitions);
     assignment_.work.notify_all();
 }
@@ -39,6 +41,7 @@ void OwnedPartitions::hold(const std::vector<TopicPartition>& partitions) {
 
 void OwnedPartitions::revoke(sim::Fiber& fiber, const MemberIdentity& member,
                              const std::vector<TopicPartition>& partitions) {
+    delay_at(fiber, DelayPoint::kRebalanceCallback);
     if (listener_) listener_->on_partitions_revoked(fiber, partitions);
     remove(fiber, member, partitions, Lost::kNo);
 }

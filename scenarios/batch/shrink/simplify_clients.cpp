@@ -74,6 +74,7 @@ constexpr void (*kPipelineChanges[])(PipelinePlan& pipeline) = {
         pipeline.leaves.clear();
     },
     [](PipelinePlan& pipeline) { pipeline.abort_ratio = sim::Chance::never(); },
+    [](PipelinePlan& pipeline) { pipeline.dropped_keys = sim::Chance::never(); },
     [](PipelinePlan& pipeline) { pipeline.processing = sim::Duration::zero(); },
     [](PipelinePlan& pipeline) { pipeline.commit_leader_epoch = true; },
 };

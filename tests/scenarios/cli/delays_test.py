@@ -57,7 +57,9 @@ class Delays(unittest.TestCase):
     def test_each_point_is_hit_in_each_mode_that_has_it(self):
         for options, absent in (((), "controller_send"), (ZOOKEEPER, "metadata_")):
             points = {each for each in POINTS if not each.startswith(absent)}
-            self.run_with("".join(delay(each, 'by = "3ms"') for each in sorted(points)), *options)
+            targets = {"rebalance_callback": "clients"}
+            self.run_with("".join(delay(each, 'by = "3ms"', targets.get(each, "nodes"))
+                                  for each in sorted(points)), *options)
             hit = {each["fact"]["point"] for each in self.events("work_delayed")}
             self.assertEqual(hit, points)
 

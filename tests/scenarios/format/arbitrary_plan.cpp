@@ -283,6 +283,7 @@ PipelinePlan pipeline() {
                           .transactional_id = "accounting",
                           .records_per_transaction = static_cast<std::int32_t>(number(1, 100)),
                           .abort_ratio = chance(999'999),
+                          .dropped_keys = chance(1'000'000),
                           .group_metadata = flag(),
                           .commit_leader_epoch = flag(),
                           .processing = duration(Duration::seconds(9)),

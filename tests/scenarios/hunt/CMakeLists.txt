@@ -8,6 +8,7 @@ assize_test(
   internal_error_test.cpp
   regressions_test.cpp
   probes_test.cpp
+  races_test.cpp
   results/corpus_test.cpp
   results/hunt_files_test.cpp
   shard_test.cpp

@@ -94,9 +94,12 @@ FeatureChances always(std::initializer_list<std::string> names) {
 
 TEST(Swarm, draws_the_same_clients_with_and_without_a_topic_that_is_created_again) {
     for (std::uint64_t seed = 1; seed <= 50; ++seed) {
-        const Scenario with = draw_swarm(seed, {.features = always({"recreation"})});
-        const Scenario without =
-            draw_swarm(seed, {.features = {{"recreation", sim::Chance::never()}}});
+        // A race can change the settings of a producer, and the topic allows more races.
+        FeatureChances chances{{"recreation", sim::Chance::always()},
+                               {"races", sim::Chance::never()}};
+        const Scenario with = draw_swarm(seed, {.features = chances});
+        chances.at("recreation") = sim::Chance::never();
+        const Scenario without = draw_swarm(seed, {.features = chances});
         EXPECT_EQ(with.producers, without.producers);
         const auto created = std::ranges::find_if(with.faults, [](const FaultPlan& fault) {
             return name_of(fault.action) == "create_topic";
@@ -219,7 +222,7 @@ TEST(Swarm, has_the_mode_that_its_planted_bug_needs) {
 TEST(Swarm, has_faults_in_the_second_half_of_its_twenty_seconds) {
     int late = 0;
     for (std::uint64_t seed = 1; seed <= 100; ++seed) {
-        const Plan plan = draw_plan(seed);
+        const Plan plan = draw_plan(seed, {.features = {{"early_end", sim::Chance::never()}}});
         EXPECT_GE(plan.phases.faults, sim::Duration::seconds(20));
         late += std::ranges::any_of(plan.faults, [](const FaultPlan& fault) {
             const auto* time = std::get_if<AtTime>(&fault.begins);

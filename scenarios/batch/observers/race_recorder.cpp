@@ -4,7 +4,6 @@
 
 #include "model/facts.h"
 #include "sim/facts.h"
-#include "sim/network/facts.h"
 
 namespace assize::scenarios {
 

@@ -12,6 +12,7 @@
 #include "scenarios/batch/observers/probes/probe_state.h"
 #include "scenarios/generate/swarm/races.h"
 #include "scenarios/plan/plan.h"
+#include "sim/network/facts.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {

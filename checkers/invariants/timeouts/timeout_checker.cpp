@@ -381,6 +381,7 @@ void TimeoutChecker::check_members(Process& node) {
 /// only if the change is written successfully. The checker ignores a transaction that another
 /// coordinator started, because the transaction's start time comes from a different clock.
 void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& duties) {
+    constexpr std::int64_t kLastProducerEpoch = 32766;
     if (const auto* changed = event.as<TransactionStateChanged>()) {
         Transaction& transaction =
             state_in(duties.transactions, changed->transactional_id, transactions_topic_);
@@ -388,6 +389,10 @@ void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& dutie
         if (!goes_on) transaction.began.reset();
         transaction.pending.reset();
         if (changed->to != "Ongoing" || (goes_on && !transaction.began)) return;
+        // To end a transaction in the last epoch, the coordinator needs a new producer id. It may
+        // have to wait for the controller to allocate one, for an unlimited time.
+        // Source: Kafka, TransactionCoordinator.endTransaction.
+        if (changed->producer_epoch >= kLastProducerEpoch) return;
         transaction.pending = changed->written_at;
         transaction.timeout = sim::Duration::milliseconds(changed->timeout_ms);
     } else if (const auto* unloaded = event.as<TransactionCoordinatorUnloaded>()) {

@@ -187,7 +187,9 @@ void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) 
         case Change::kLeaderIsRemoved: {
             std::ranges::rotate(stage.brokers, stage.brokers.begin() + 1);
             Stage without = stage;
-            without.replicas = std::min(stage.replicas, scenario_.cluster.brokers - 1);
+            // An unsafe topic may need all its replicas to reach min.insync.replicas.
+            if (!features_.unsafe_cluster)
+                without.replicas = std::min(stage.replicas, scenario_.cluster.brokers - 1);
             arrange(without, episode);
             episode.wait(draws_.duration(100_ms, 500_ms));
             return arrange(stage, episode);

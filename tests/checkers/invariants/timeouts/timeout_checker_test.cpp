@@ -293,8 +293,10 @@ protected:
         create_topic("__transaction_state");
         change("Empty", "Ongoing", 0);
     }
-    void change(std::string_view from, std::string_view to, std::int64_t offset) {
+    void change(std::string_view from, std::string_view to, std::int64_t offset,
+                std::int64_t epoch = 0) {
         TransactionStateChanged changed{};
+        changed.producer_epoch = epoch;
         changed.transactional_id = "payments";
         changed.from = from;
         changed.to = to;
@@ -328,6 +330,12 @@ TEST_F(OpenTransaction, has_to_be_aborted_although_it_grows) {
 TEST_F(OpenTransaction, the_abort_need_not_be_committed) {
     commit_write(0);
     change("Ongoing", "PrepareAbort", 1);
+    EXPECT_EQ(after(60_s), "");
+}
+
+TEST_F(OpenTransaction, may_wait_for_a_new_producer_id_in_its_last_epoch) {
+    change("CompleteCommit", "Ongoing", 1, 32766);
+    commit_write(1);
     EXPECT_EQ(after(60_s), "");
 }
 

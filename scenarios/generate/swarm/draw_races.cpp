@@ -187,8 +187,9 @@ void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) 
         case Change::kLeaderIsRemoved: {
             std::ranges::rotate(stage.brokers, stage.brokers.begin() + 1);
             Stage without = stage;
-            // An unsafe topic may need all its replicas to reach min.insync.replicas.
-            if (!features_.unsafe_cluster)
+            // The run can end before the replica is back, and must still reach min.insync.replicas.
+            const bool heals_all = scenario_.phases.heal.what == HealingScenario::What::kEverything;
+            if (heals_all && !features_.unsafe_cluster)
                 without.replicas = std::min(stage.replicas, scenario_.cluster.brokers - 1);
             arrange(without, episode);
             episode.wait(draws_.duration(100_ms, 500_ms));

@@ -58,8 +58,9 @@ class Delays(unittest.TestCase):
         for options, absent in (((), "controller_send"), (ZOOKEEPER, "metadata_")):
             points = {each for each in POINTS if not each.startswith(absent)}
             targets = {"rebalance_callback": "clients"}
-            self.run_with("".join(delay(each, 'by = "3ms"', targets.get(each, "nodes"))
-                                  for each in sorted(points)), *options)
+            rebalance = '[[fault]]\nat = "7s"\nshut_down = "accounting-1"\nfor = "100ms"\n'
+            self.run_with(rebalance + "".join(delay(each, 'by = "3ms"', targets.get(each, "nodes"))
+                                              for each in sorted(points)), *options)
             hit = {each["fact"]["point"] for each in self.events("work_delayed")}
             self.assertEqual(hit, points)
 

@@ -23,6 +23,9 @@ void OffsetsChecker::on_event(const Events& event) {
         check(*fetched);
     } else if (const auto* loaded = event.as<model::CoordinatorLoaded>()) {
         check(*loaded);
+    } else if (const auto* cleaned = event.as<model::LogCleaned>()) {
+        if (const auto* partition = shadows_.find(event, cleaned->topic_id))
+            compact(*cleaned, *partition);
     } else {
         topic_.on_event(event);
     }
@@ -124,10 +127,32 @@ void OffsetsChecker::add_decision(const Pending& offset, const model::PendingOff
     decided_[group].add({offset, fact.written_at, marker_epoch}, is_replaced);
     if (!fact.commit) return;
     log.records[{group, offset.partition}].add({.written_at = fact.written_at,
+                                                .stored_at = offset.written_at,
                                                 .event = violations_.event(),
                                                 .coordinator_epoch = marker_epoch,
                                                 .is_tombstone = false},
                                                is_replaced);
+}
+
+/// Marks the records in the cleaned range that a later record in the replica's log has replaced.
+/// The later record must be below the high watermark, but it can be in another segment.
+void OffsetsChecker::compact(const model::LogCleaned& fact, const PartitionShadow& partition) {
+    const auto log = logs_.find(partition.label);
+    const ReplicaShadow* replica = partition.find(model::BrokerId(fact.broker));
+    if (log == logs_.end() || !replica) return;
+    const std::int64_t committed = std::max(replica->high_watermark, replica->lowered_from).value();
+    for (auto& [key, all] : log->second.records) {
+        std::vector<Record*> own;
+        std::int64_t latest = -1;
+        for (std::vector<Record>* records : {&all.present, &all.absent}) {
+            for (Record& each : *records) {
+                if (replica->runs.epoch_at(each.written_at) != each.coordinator_epoch) continue;
+                own.push_back(&each);
+                if (each.stored_at < committed) latest = std::max(latest, each.stored_at);
+            }
+        }
+        for (Record* each : own) each->is_compacted |= each->stored_at < std::min(latest, fact.end);
+    }
 }
 
 void OffsetsChecker::check(const model::CommittedOffsetFetched& fact) {
@@ -158,6 +183,7 @@ void OffsetsChecker::add(const F& fact, bool is_tombstone) {
     const bool is_replaced = fact.coordinator_epoch < log.coordinator_epoch;
     auto& records = log.records[{std::string(fact.group), std::string(fact.partition)}];
     records.add({.written_at = fact.written_at,
+                 .stored_at = fact.written_at,
                  .event = violations_.event(),
                  .coordinator_epoch = fact.coordinator_epoch,
                  .is_tombstone = is_tombstone},
@@ -172,7 +198,7 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
     for (const auto& [group, pending] : pending_) {
         if (topic_.partition_of(group) == fact.partition) reload_pending(group, loaded, fact.end);
     }
-    std::int64_t offsets = 0;
+    std::int64_t offsets = 0, compacted = 0;
     sim::EventId last{0};
     for (auto& [key, all] : log.records) {
         all.on_loaded(loaded, fact.end);
@@ -180,9 +206,10 @@ void OffsetsChecker::check(const model::CoordinatorLoaded& fact) {
         const std::vector<Record>& records = all.present;
         if (records.empty() || records.back().is_tombstone) continue;
         offsets += 1;
+        compacted += std::ranges::all_of(records, &Record::is_compacted) ? 1 : 0;
         last = std::max(last, records.back().event);
     }
-    if (offsets == fact.offsets) return;
+    if (offsets - compacted <= fact.offsets && fact.offsets <= offsets) return;
     violations_.add(Invariant::kLoadedOffsetsMatchLog, about_partition(fact.partition),
                     fmt::format("{} committed offsets", offsets), fmt::format("{}", fact.offsets),
                     {last});

@@ -22,25 +22,32 @@ namespace assize::checkers {
 /// that number from the records in the log. An offset in a transaction counts as committed once the
 /// commit marker is written.
 ///
-/// Memory: 24 bytes for each committed offset, and 90 more bytes if it is in a transaction.
+/// Compaction removes an offset once a later record has replaced it. If a fault then destroys the
+/// later record, a coordinator may or may not find the earlier offset.
+///
+/// Memory: 32 bytes for each committed offset, and 90 more bytes if it is in a transaction.
 class OffsetsChecker {
 public:
     using Events = EventOfAll<OffsetsTopic::Events,
                               EventOf<model::OffsetCommitted, model::CommittedOffsetRemoved,
                                       model::OffsetPending, model::PendingOffsetsDecided,
-                                      model::CommittedOffsetFetched, model::CoordinatorLoaded>>;
+                                      model::CommittedOffsetFetched, model::CoordinatorLoaded,
+                                      model::LogCleaned>>;
 
-    OffsetsChecker(const PartitionHistory& shadows, Violations& violations)
+    OffsetsChecker(PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}
 
     void on_event(const Events& event);
 
 private:
     struct Record {
-        std::int64_t written_at;  // The record's offset in __consumer_offsets.
+        /// The offset in __consumer_offsets of the record, or of the marker that committed it.
+        std::int64_t written_at;
+        std::int64_t stored_at;  // The offset of the record itself.
         sim::EventId event;
         std::int32_t coordinator_epoch;
         bool is_tombstone;
+        bool is_compacted = false;  // True if the cleaner of some replica has removed the record.
     };
     /// An offset in an open transaction.
     struct Pending {
@@ -75,10 +82,11 @@ private:
     void decide_in_old_log(const model::PendingOffsetsDecided& fact);
     void add_decision(const Pending& offset, const model::PendingOffsetsDecided& fact,
                       std::int32_t marker_epoch);
+    void compact(const model::LogCleaned& fact, const PartitionShadow& partition);
     void check(const model::CommittedOffsetFetched& fact);
     void check(const model::CoordinatorLoaded& fact);
 
-    const PartitionHistory& shadows_;
+    PartitionHistory& shadows_;
     Violations& violations_;
     OffsetsTopic topic_;
     std::map<std::string, std::string, std::less<>> partition_of_;             // By group.

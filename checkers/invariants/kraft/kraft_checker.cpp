@@ -429,9 +429,11 @@ void KraftChecker::on(const LogLoaded& fact) {
     Node& node = nodes_[fact.broker];
     node.are_snapshots_known = false;
     const std::int64_t truncated_end = std::exchange(node.truncated_end, 0);
-    if (fact.log_end > node.log_end && fact.log_end <= truncated_end) {
+    const bool is_undone = fact.log_end > node.log_end || fact.log_start < node.log_start;
+    if (is_undone && fact.log_end <= truncated_end) {
         node.log.merge(node.truncated);
-    } else if (fact.log_end > std::max(node.log_end, fact.log_start)) {
+    } else if (fact.log_end > std::max(node.log_end, fact.log_start) && !node.forgetful_up_to) {
+        // A damaged base offset can lengthen a log. The LogChecker verifies that there is damage.
         violate(Invariant::kMetadataLogsMatch, fact.broker, "finds records that it never appended");
     }
     const std::int64_t before = node.log_end;
@@ -494,7 +496,8 @@ void KraftChecker::on(const LogTruncated& fact) {
 
 void KraftChecker::on(const LogRestarted& fact) {
     Node& node = nodes_[fact.broker];
-    node.log.clear();
+    node.truncated = std::exchange(node.log, {});
+    node.truncated_end = node.log_end;
     node.log_start = fact.at;
     node.log_end = fact.at;
     check_majority_holds_committed(fact.broker);

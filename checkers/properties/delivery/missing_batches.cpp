@@ -44,6 +44,20 @@ public:
     }
 
 private:
+    /// Returns the entry in Sends::batches() that the sends of a written batch refer to. A retry in
+    /// a new producer epoch has another checksum, and therefore an entry of its own.
+    std::uint32_t entry_of_sends(const state::WrittenBatch& batch) const {
+        if (batch.sent == state::kNoNumber) return batch.sent;
+        const state::Sends& sends = run_.ledger().sends();
+        const state::SentBatch& own = sends.batches()[batch.sent];
+        std::uint32_t entry = batch.sent;
+        sends.for_each_send_in(own, [&](std::uint32_t index, std::uint32_t number) {
+            if (index == 0) entry = sends.at({own.producer, number}).batch;
+        });
+        // The sends of a batch that was split refer to its parts, which are other batches.
+        return sends.batches()[entry].first_run == own.first_run ? entry : batch.sent;
+    }
+
     /// Returns true if the replica has the batch. A copy also counts if a retry wrote it at the
     /// same offset in a later leader epoch.
     bool holds(const state::Logs::Replica& replica, const state::WrittenBatch& batch) const {
@@ -51,8 +65,9 @@ private:
         const auto found = std::ranges::upper_bound(replica.held, batch.base, {}, end_of);
         if (found == replica.held.end()) return false;
         const state::WrittenBatch& there = logs_.written()[*found];
-        const bool is_retry = there.sent == batch.sent && there.sent != state::kNoNumber;
-        return there.base == batch.base && (there.leader_epoch == batch.leader_epoch || is_retry);
+        if (there.base != batch.base) return false;
+        return there.leader_epoch == batch.leader_epoch ||
+               (batch.sent != state::kNoNumber && entry_of_sends(there) == entry_of_sends(batch));
     }
 
     bool is_missing(const state::Logs::Partition& log, const state::WrittenBatch& batch) const {
@@ -65,10 +80,11 @@ private:
 
     void add(const state::Logs::Partition& log, std::uint32_t written) {
         const state::WrittenBatch& batch = logs_.written()[written];
-        if (batch.sent == state::kNoNumber) return;
+        const std::uint32_t entry = entry_of_sends(batch);
+        if (entry == state::kNoNumber) return;
         // If a retry wrote the batch at the same offset again, we report only the copy from the
         // latest epoch.
-        const auto [met, is_new] = met_.try_emplace({batch.sent, batch.base});
+        const auto [met, is_new] = met_.try_emplace({entry, batch.base});
         if (!is_new) {
             if (!met->second) return;
             state::RecordLocation& location = found_[*met->second].location;
@@ -76,13 +92,13 @@ private:
             return;
         }
         const state::Sends& sends = run_.ledger().sends();
-        const state::SentBatch& sent = sends.batches()[batch.sent];
+        const state::SentBatch& sent = sends.batches()[entry];
         if (!sends.is_itemised(sent)) return;
         const auto* deletion = log.deletion_of(batch.base);
         std::optional<MissingBatch> missing;
         sends.for_each_send_in(sent, [&](std::uint32_t index, std::uint32_t number) {
             const state::Send send = sends.at({sent.producer, number});
-            if (!send.ok() || send.batch != batch.sent || send.offset != batch.base + index) return;
+            if (!send.ok() || send.batch != entry || send.offset != batch.base + index) return;
             if (deletion && deletion->event < send.ended) return;
             if (!missing) {
                 missing = {

@@ -11,6 +11,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kAccessRefused,
     &kAcksZeroReconnects, &kAllReplicasLoseData, &kAssignmentSentOnce, &kAssignmentTakenLate,
     &kAutoCommitSkipsUnvalidatedPosition, &kClockJump, &kCommitAfterLeaving,
+    &kCommitRetriedForDeletedTopic,
     &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch, &kCompactedProducerTruncated,
     &kConsumerRefused,
     &kCooperativeRevocationSkipsCommit, &kCoordinatorLoadsUncommittedState, &kCorruptFile,

@@ -77,14 +77,25 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
     const state::WrittenBatch& batch = ledger.logs().written()[location.written];
     const state::Logs::Partition& log = ledger.logs().at(location.partition);
     // Find the election of a leader that did not have the record. Prefer the first such election
-    // after the record was committed. An earlier election may not have lost the record permanently,
-    // because a later leader can bring the record back.
+    // after the record was committed and a leader last began with it. An earlier election did not
+    // lose the record permanently, because a later leader brought the record back.
+    sim::EventId overwritten = sim::EventId(UINT64_MAX), present = batch.committed;
+    for (const auto& [epoch, batches] : log.by_epoch) {
+        const state::WrittenBatch& first = ledger.logs().written()[batches.front()];
+        if (epoch > batch.leader_epoch && first.base <= location.offset)
+            overwritten = std::min(overwritten, first.written);
+    }
+    for (const Leadership& each : log.leaderships()) {
+        if (each.epoch.value() > batch.leader_epoch && each.log_end.value() > location.offset &&
+            each.event < overwritten)
+            present = std::max(present, each.event);
+    }
     sim::EventId elected = state::kNoEvent;
     for (const Leadership& each : log.leaderships()) {
         if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
             continue;
         elected = each.event;
-        if (elected > batch.committed) break;
+        if (elected > present) break;
     }
     // The old leader may append the batch after the election, if it does not yet know that it has
     // been replaced. In that case, we return the event of the append instead of the election.

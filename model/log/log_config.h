@@ -50,7 +50,9 @@ struct PartitionLogOptions {
     TopicPartition partition;
     Uuid topic_id = {};  // Zero: as `partition.metadata` has it.
     LogConfig config = {};
-    bool clean_shutdown = false;          // The last incarnation of the process ended in order.
+    bool clean_shutdown = false;  // The last incarnation of the process ended in order.
+    /// True if the checkpoint of recovery points exists, but cannot be parsed.
+    bool is_recovery_point_lost = false;
     Offset recovery_point = Offset(0);    // As checkpointed.
     Offset log_start_offset = Offset(0);  // As checkpointed.
     Offset high_watermark = Offset(0);    // As checkpointed.

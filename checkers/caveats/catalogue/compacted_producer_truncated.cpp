@@ -30,7 +30,7 @@ const Caveat kCompactedProducerTruncated{
          .cause_in = CausePlace::kBoth,
          .client_does = "resends a batch in a new producer epoch after a broker has rejected the "
                         "batch as out of order"},
-    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite, Anomaly::kLateSend},
     .observe = observe_compacted_producer_truncated};
 
 }  // namespace assize::checkers

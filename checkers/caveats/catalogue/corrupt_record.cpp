@@ -29,6 +29,27 @@ void add_corrupt_leaders(Observation& seen) {
     }
 }
 
+/// Finds the nodes that cannot copy the metadata log, because a record is corrupt on the disk of
+/// the quorum's leader. Such a node rejects the record and fetches it again.
+/// Source: Kafka 4.4, KafkaRaftClient.appendAsFollower.
+void add_corrupt_quorum_leader(Observation& seen) {
+    const auto leader = seen.run().white_box().quorum().latest_leader();
+    const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
+    if (!leader || !logs || !seen.run().is_running(*leader)) return;
+    const auto damaged = seen.run().white_box().damage().damaged_at(*logs, *leader);
+    if (!damaged) return;
+    const model::Offset end = logs->find(model::BrokerId(*leader))->end;
+    for (const auto& [node, log] : logs->replicas) {
+        if (log.end >= end || log.end.value() > *damaged) continue;
+        const std::string name = seen.setup().node_name(node.value());
+        add_stuck_node(seen, name,
+                       seen.after_healing(fmt::format(
+                           "{} cannot copy the metadata log, because the record at offset {} is "
+                           "damaged on the disk of its leader, {}",
+                           name, *damaged, seen.setup().node_name(*leader))));
+    }
+}
+
 /// Finds consumers that are stuck on a corrupt record of a follower. After a checksum error, a
 /// consumer keeps fetching from the same preferred read replica (KIP-392).
 void add_corrupt_followers(Observation& seen) {
@@ -105,6 +126,7 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
 
 void observe_corrupt_record(Observation& seen) {
     add_corrupt_leaders(seen);
+    add_corrupt_quorum_leader(seen);
     add_corrupt_followers(seen);
     for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders())
         add_unread_markers(seen, leader);

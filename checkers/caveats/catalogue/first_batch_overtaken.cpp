@@ -1,5 +1,3 @@
-#include <algorithm>
-
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/producer_state.h"
 
@@ -7,40 +5,10 @@ namespace assize::checkers {
 
 namespace {
 
-constexpr const char* kTookLaterBatch =
-    "the log had no batch from the producer, and accepted a later batch before an earlier one";
-
-/// A later batch has overtaken an earlier batch and has been acknowledged. The leader now always
-/// rejects the earlier batch, because its sequence number is too low. The producer retries the
-/// earlier batch in the same producer epoch until the batch expires.
-/// Source: TransactionManager.canRetry.
-void add_expired_sends(Observation& seen, const state::OutOfOrder& refusal) {
-    const state::Ledger& ledger = seen.ledger();
-    const auto& sent = ledger.sends().batches();
-    const state::SentBatch& refused = sent[refusal.batch];
-    const auto& written = ledger.logs().written();
-    const auto first = std::ranges::find_if(written, [&](const state::WrittenBatch& each) {
-        return each.partition == refused.partition && each.producer_id == refused.producer_id;
-    });
-    if (first == written.end() || first->written > refusal.event ||
-        first->producer_epoch != refused.producer_epoch ||
-        first->base_sequence <= refused.base_sequence)
-        return;
-    sim::EventId until = first->written;
-    for (const state::Send& send : ledger.sends().of(refused.producer)) {
-        if (send.has_ended && send.invoked < first->written) until = std::max(until, send.ended);
-    }
-    seen.add({Anomaly::kLateSend},
-             {.partition = ledger.partition_name(refused.partition),
-              .client = ledger.sends().producer_name(refused.producer)},
-             {first->written, kTookLaterBatch}, until);
-}
-
 void observe_first_batch_overtaken(Observation& seen) {
-    add_overtaking(seen, NoState::kFirstBatch, kTookLaterBatch);
-    if (!seen.wants({Anomaly::kLateSend})) return;
-    for (const state::OutOfOrder& each : seen.ledger().sends().out_of_order())
-        add_expired_sends(seen, each);
+    add_overtaking(
+        seen, NoState::kFirstBatch,
+        "the log had no batch from the producer, and accepted a later batch before an earlier one");
 }
 
 }  // namespace

@@ -29,14 +29,21 @@ bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refu
 }
 
 void observe_more_than_five_batches(Observation& seen) {
+    const std::string text =
+        "the log had five later batches from the producer, so the leader rejected the retry of an "
+        "earlier batch";
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
-            if (!is_out_of_window(seen.ledger(), refusal)) continue;
-            add_epoch_bump(seen, each,
-                           {refusal.event,
-                            "the log had five later batches from the producer, so the leader "
-                            "rejected the retry of an earlier batch"});
+            if (is_out_of_window(seen.ledger(), refusal))
+                add_epoch_bump(seen, each, {refusal.event, text});
         }
+    }
+    if (!seen.wants({Anomaly::kLateSend})) return;
+    std::set<std::uint32_t> explained;
+    for (const state::OutOfOrder& each : seen.ledger().sends().out_of_order()) {
+        if (explained.contains(each.batch) || !is_out_of_window(seen.ledger(), each)) continue;
+        explained.insert(each.batch);
+        add_expired_batch(seen, seen.ledger().sends().batches()[each.batch], {each.event, text});
     }
 }
 
@@ -48,9 +55,10 @@ const Caveat kMoreThanFiveBatches{
          .kind = CaveatKind::kKafkaBug,
          .evidence = Evidence::kReproduced,
          .summary = "A producer sends five more batches to a new leader while an earlier batch is "
-                    "in flight to the old leader. The responses from both leaders are lost. The "
-                    "new leader rejects the retry of the earlier batch, so the producer writes "
-                    "batches again in a new producer epoch",
+                    "in flight to the old leader. The new leader rejects the retry of the earlier "
+                    "batch. If the responses from both leaders are lost, the producer writes "
+                    "batches again in a new producer epoch. Otherwise, it retries until the batch "
+                    "expires",
          .reference =
              "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and KAFKA-18905, "
              "which do not mention duplicates; reproduced once with the Java producer",
@@ -60,7 +68,7 @@ const Caveat kMoreThanFiveBatches{
          .cause_in = CausePlace::kClient,
          .client_does = "has more than five batches for one partition in flight to two leaders, "
                         "and resends those batches in a new producer epoch"},
-    .explains = {Anomaly::kDuplicateWrite},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kLateSend},
     .observe = observe_more_than_five_batches};
 
 }  // namespace assize::checkers

@@ -33,7 +33,7 @@ const Caveat kProducerStateDeleted{
              .versions = "trunk of October 2024",
              .workaround = "do not delete records that are younger than delivery.timeout.ms",
              .scenario = "producer_state_deleted"},
-    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
+    .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite, Anomaly::kLateSend},
     .observe = observe_producer_state_deleted};
 
 }  // namespace assize::checkers

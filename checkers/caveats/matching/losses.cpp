@@ -53,6 +53,16 @@ Cause cause_of(const Loss& loss, const Observation& seen) {
     Cause cause{loss.elected_at, loss.cause_in_words()};
     if (loss.cause == Loss::Cause::kAllLost) cause.text += struck_in_words(loss, seen);
     for (const sim::EventId each : loss.because) cause.event = std::min(cause.event, each);
+    // A record that is missing below a former log start offset dates from its deletion. A
+    // divergence that this deletion has hidden therefore begins there too.
+    using enum UndetectedDivergence::Cause;
+    if (loss.difference &&
+        (loss.difference->cause == kDeletedEpoch || loss.difference->cause == kDeletedDivergence)) {
+        const state::Logs::Partition& log =
+            seen.ledger().logs().at(seen.ledger().find_partition(loss.partition));
+        if (const auto* deletion = log.deletion_of(loss.begin))
+            cause.event = std::min(cause.event, deletion->event);
+    }
     return cause;
 }
 

@@ -57,6 +57,21 @@ sim::EventId overtaking_in_epoch_of(const Ledger& ledger, const WrittenBatch& li
     return kNoEvent;
 }
 
+/// Returns the event in which a log accepted a later batch before `refused` because of `reason`.
+sim::EventId overtaking_of(const Ledger& ledger, const state::SentBatch& refused, NoState reason) {
+    std::vector<WrittenBatch> own;
+    for (const WrittenBatch& each : ledger.logs().written()) {
+        if (each.partition == refused.partition && each.producer_id == refused.producer_id)
+            own.push_back(each);
+    }
+    for (const WrittenBatch& each : own) {
+        const bool is_later = each.producer_epoch == refused.producer_epoch &&
+                              each.base_sequence > refused.base_sequence;
+        if (is_later && why_no_state(ledger, own, each) == reason) return each.written;
+    }
+    return kNoEvent;
+}
+
 /// The broker treated `send` as a duplicate of another batch. Returns a send of that other batch,
 /// which has the same sequence numbers and is stored at the reported offset.
 std::optional<SendRef> find_original(const Ledger& ledger, const state::Send& send) {
@@ -176,8 +191,29 @@ bool is_id_shared(const Ledger& ledger, std::int64_t producer_id) {
     return users.size() > 1;
 }
 
+void add_expired_batch(Observation& seen, const state::SentBatch& refused, const Cause& cause) {
+    const Ledger& ledger = seen.ledger();
+    sim::EventId until = cause.event;
+    for (const state::Send& send : ledger.sends().of(refused.producer)) {
+        if (send.has_ended && send.invoked < cause.event) until = std::max(until, send.ended);
+    }
+    seen.add({Anomaly::kLateSend},
+             {.partition = ledger.partition_name(refused.partition),
+              .client = ledger.sends().producer_name(refused.producer)},
+             cause, until);
+}
+
 void add_overtaking(Observation& seen, NoState reason, const std::string& text) {
     const Ledger& ledger = seen.ledger();
+    std::set<std::uint32_t> explained;
+    for (const state::OutOfOrder& each : ledger.sends().out_of_order()) {
+        if (!seen.wants({Anomaly::kLateSend}) || explained.contains(each.batch)) continue;
+        const state::SentBatch& refused = ledger.sends().batches()[each.batch];
+        const sim::EventId overtook = overtaking_of(ledger, refused, reason);
+        if (overtook == kNoEvent || overtook > each.event) continue;
+        explained.insert(each.batch);
+        add_expired_batch(seen, refused, {overtook, text});
+    }
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const sim::EventId overtook = overtaking_in_epoch_of(ledger, each.first, reason);
         if (overtook != kNoEvent) add_epoch_bump(seen, each, {overtook, text});

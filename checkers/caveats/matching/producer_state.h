@@ -50,6 +50,12 @@ std::vector<state::WrittenBatch> unanswered_like(const state::Ledger& ledger,
 /// Returns true if two producers have used the id.
 bool is_id_shared(const state::Ledger& ledger, std::int64_t producer_id);
 
+/// Explains why the sends of a batch expire. The leader always rejects the batch, because it has
+/// accepted higher sequence numbers. A later batch was acknowledged, so the producer does not bump
+/// its epoch, and retries until delivery.timeout.ms has passed.
+/// Source: TransactionManager.canRetry.
+void add_expired_batch(Observation& seen, const state::SentBatch& refused, const Cause& cause);
+
 /// The reason why a log had no state for a producer, and therefore accepted any sequence number.
 enum class NoState : std::uint8_t {
     kFirstBatch,  // The log never had a batch from the producer.
@@ -58,7 +64,8 @@ enum class NoState : std::uint8_t {
     kTruncated,
 };
 /// Explains the batches that overtook earlier batches in a log without producer state. The log
-/// rejects the earlier batches permanently, so the producer resends all batches in a new epoch.
+/// rejects the earlier batches permanently, so they expire, or the producer resends all batches in
+/// a new epoch.
 /// Source: Kafka, ProducerAppendInfo.checkSequence.
 void add_overtaking(Observation& seen, NoState reason, const std::string& text);
 

@@ -28,11 +28,11 @@ namespace assize::checkers {
 /// Memory: 32 bytes for each committed offset, and 90 more bytes if it is in a transaction.
 class OffsetsChecker {
 public:
-    using Events = EventOfAll<OffsetsTopic::Events,
-                              EventOf<model::OffsetCommitted, model::CommittedOffsetRemoved,
-                                      model::OffsetPending, model::PendingOffsetsDecided,
-                                      model::CommittedOffsetFetched, model::CoordinatorLoaded,
-                                      model::LogCleaned>>;
+    using Events = EventOfAll<
+        OffsetsTopic::Events,
+        EventOf<model::OffsetCommitted, model::CommittedOffsetRemoved, model::OffsetPending,
+                model::PendingOffsetsDecided, model::CommittedOffsetFetched,
+                model::CoordinatorLoaded, model::LogCleaned>>;
 
     OffsetsChecker(PartitionHistory& shadows, Violations& violations)
         : shadows_(shadows), violations_(violations) {}

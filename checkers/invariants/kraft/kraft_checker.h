@@ -45,6 +45,10 @@ public:
     const std::optional<FatalElection>& metadata_lost() const { return metadata_lost_; }
 
     bool is_voter(std::int32_t node) const { return voters_.contains(node); }
+    /// Returns the leader of the highest epoch that has had a leader.
+    std::optional<std::int32_t> latest_leader() const {
+        return leaders_.empty() ? std::nullopt : std::optional(leaders_.rbegin()->second);
+    }
     /// Returns the end offset of the known committed records.
     std::int64_t committed_end() const { return committed_end_; }
     /// Returns the highest high watermark that any leader has reached, or std::nullopt if no leader
@@ -73,9 +77,9 @@ private:
         std::optional<model::KraftElectionStored> stored;
         bool writable = false;
         Log log;
-        /// The records that the last truncation removed, and their end offset. A crash during the
-        /// truncation can restore these records. The LogChecker verifies that nothing else restores
-        /// them.
+        /// The records that the last truncation or restart of the log removed, and their end
+        /// offset. A crash during the removal can restore these records. The LogChecker verifies
+        /// that nothing else restores them.
         Log truncated;
         std::int64_t truncated_end = 0;
         std::int64_t log_start = 0;

@@ -43,6 +43,7 @@ struct LogManager::Checkpoints {
     OffsetsByPartition recovery_points;
     OffsetsByPartition log_starts;
     OffsetsByPartition high_watermarks;
+    bool are_recovery_points_lost = false;
 };
 
 // --- Directories ---------------------------------------------------------------------------
@@ -157,6 +158,7 @@ DiskResult<void> LogManager::load_directory(sim::Fiber& fiber, LogDirectory& dir
             .topic_id = {},
             .config = start.config_of ? start.config_of(partition->topic) : options_.default_config,
             .clean_shutdown = ledger.marked_clean,
+            .is_recovery_point_lost = checkpoints.are_recovery_points_lost,
             .recovery_point = at_or_zero(checkpoints.recovery_points, *partition),
             .log_start_offset = at_or_zero(checkpoints.log_starts, *partition),
             .high_watermark = at_or_zero(checkpoints.high_watermarks, *partition)};
@@ -171,7 +173,12 @@ DiskResult<LogManager::Checkpoints> LogManager::read_checkpoints(sim::Fiber& fib
     Checkpoints checkpoints;
     const auto read = [&](std::string_view name, OffsetsByPartition& into) -> DiskResult<void> {
         const auto text = TRY(text_or_nothing(fiber, directory, name));
-        into = read_offsets(text).value_or(OffsetsByPartition{});
+        const auto offsets = read_offsets(text);
+        into = offsets.value_or(OffsetsByPartition{});
+        if (!offsets && name == kRecoveryPointFile) {
+            const std::string path = directory.path() + "/" + std::string(name);
+            checkpoints.are_recovery_points_lost = directory.disk().stat(path).has_value();
+        }
         return {};
     };
     TRY(read(kRecoveryPointFile, checkpoints.recovery_points));

@@ -131,10 +131,11 @@ DiskResult<LoadedLog> LogLoader::load(sim::Fiber& fiber) {
     // log start was checkpointed.
     log_.log_start = std::max(options_.log_start_offset, log_.segments.front()->base());
     log_.high_watermark = options_.high_watermark;  // As a hint, for recovery.
+    log_.recovery_point = options_.recovery_point;
     TRY(recover(fiber));
     if (log_.log_end < log_.log_start) TRY(start_over(fiber));
     const bool trusted = options_.clean_shutdown && log_.segments_scanned == 0;
-    log_.recovery_point = trusted ? log_.log_end : std::min(options_.recovery_point, log_.log_end);
+    log_.recovery_point = trusted ? log_.log_end : std::min(log_.recovery_point, log_.log_end);
     log_.high_watermark = std::clamp(options_.high_watermark, log_.log_start, log_.log_end);
     TRY(load_producers(fiber));
     TRY(trim_epochs(fiber, trusted));
@@ -232,7 +233,12 @@ DiskResult<void> LogLoader::recover_from(sim::Fiber& fiber, std::size_t first) {
         const Offset base = log_.segments[i]->base();
         // There is a gap before this segment. Compaction leaves gaps only below the recovery point;
         // above it, records were lost.
-        const bool lost = base > log_.log_end && base > options_.recovery_point;
+        // Without a recovery point, we keep the gaps of a compacted log, as Kafka always does. The
+        // new recovery point makes the next recovery keep them too.
+        const bool has_gap = base > log_.log_end;
+        if (has_gap && options_.is_recovery_point_lost && options_.config.cleanup_compact)
+            log_.recovery_point = base;
+        const bool lost = has_gap && base > log_.recovery_point;
         if (lost || base < log_.log_end) return cut_segments_from(fiber, i);
         skip_to(base);
         const auto whole = TRY(recover_segment(fiber, *log_.segments[i]));

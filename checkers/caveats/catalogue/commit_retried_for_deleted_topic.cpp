@@ -1,0 +1,55 @@
+#include <fmt/format.h>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Finds the members that were still committing an offset of a deleted topic when the wait for the
+/// consumers ended. Such a member does not poll, so a rebalance of its group waits too.
+void observe_commit_retried_for_deleted_topic(Observation& seen) {
+    const state::Ledger& ledger = seen.ledger();
+    const sim::EventId end = seen.run().healing().consumers_awaited.value_or(kEndOfRun);
+    ledger.commits().for_each([&](std::uint32_t group, std::uint32_t number,
+                                  const state::Commits::OfPartition& commits) {
+        const std::string& partition = ledger.partition_name(number);
+        const auto deleted =
+            seen.run().partition_history().last_deletion_named(topic_of(partition));
+        if (!deleted || seen.losses().in_force(partition)) return;
+        for (const state::CommitRequest& each : commits.requests) {
+            const std::string& member = ledger.read_spans().reader_name(each.reader);
+            const auto& deaths = seen.processes().find(member).deaths;
+            const bool is_over = (each.ended != state::kNoEvent && each.ended < end) ||
+                                 (!deaths.empty() && deaths.back().event > each.began);
+            if (is_over || each.transaction != state::kNoNumber) continue;
+            add_stuck_group(seen, ledger.group_name(group),
+                            {*deleted, fmt::format("{} retries the commit of an offset of {} until "
+                                                   "its timeout, because the topic was deleted",
+                                                   member, partition)});
+        }
+    });
+}
+
+}  // namespace
+
+const Caveat kCommitRetriedForDeletedTopic{
+    .info = {.id = "commit-retried-for-deleted-topic",
+             .kind = CaveatKind::kLimit,
+             .evidence = Evidence::kSource,
+             .summary = "A member commits an offset of a deleted topic, for example when it gives "
+                        "up its partitions. commitSync() retries until default.api.timeout.ms has "
+                        "passed. Meanwhile, the member reads no other topic, and its group cannot "
+                        "finish a rebalance",
+             .reference = "ConsumerCoordinator.commitOffsetsSync and OffsetCommitResponseHandler, "
+                          "which retry after UNKNOWN_TOPIC_OR_PARTITION",
+             .versions = "4.4",
+             .workaround = "give commitSync() a short timeout, or unsubscribe from a topic before "
+                           "it is deleted",
+             .scenario = "commit_retried_for_deleted_topic"},
+    .explains = kStuckGroup,
+    .observe = observe_commit_retried_for_deleted_topic};
+
+}  // namespace assize::checkers

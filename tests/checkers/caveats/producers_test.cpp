@@ -90,6 +90,59 @@ TEST(ProducerCaveats, a_log_recognises_a_retry_until_it_has_five_later_batches) 
     EXPECT_EQ(duplicates_after_later_batches(4), "violated*");
 }
 
+/// Broker 1 writes send 0. Broker 2 is elected with or without it, and acknowledges that many later
+/// batches. It then refuses the retry of send 0, which expires. Returns the caveats for the expiry.
+std::string caveats_of_expiry(bool is_copied, std::int64_t count) {
+    Script script(Script::idempotent());
+    script.identity(7, 0).lead(1, 0, 0);
+    send_numbered(script, 0, 0);
+    script.append(1, 1, 0);
+    if (is_copied) script.copy(2, 1, 0);
+    const std::int64_t first = is_copied ? 1 : 0;
+    script.receiver(2).lead(2, 1, first);
+    for (std::int64_t n = 1; n <= count; ++n) {
+        send_numbered(script, n, n);
+        script.append(2, static_cast<std::uint64_t>(n + 1), first + n - 1, 1);
+        script.ack(static_cast<std::uint64_t>(n + 1), first + n - 1);
+    }
+    script.again(1);
+    script.again(1, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+    const sim::EventId expired = script.give_up(1);
+    const sim::EventId later = script.send(count + 1);
+    script.finish();
+    const Scope scope{.partition = "orders-0", .client = "producer-1"};
+    EXPECT_EQ(script.caveats(Anomaly::kLateSend, scope, later), "");
+    return script.caveats(Anomaly::kLateSend, scope, expired);
+}
+
+TEST(ProducerCaveats, a_batch_expires_only_if_the_log_cannot_recognise_its_retry) {
+    EXPECT_EQ(caveats_of_expiry(true, 5), "more-than-five-batches");
+    EXPECT_EQ(caveats_of_expiry(true, 4), "");
+    EXPECT_EQ(caveats_of_expiry(false, 1), "first-batch-overtaken");
+}
+
+/// Broker 1 writes send 0, but is replaced. Broker 2 writes the retry at the same offset in a new
+/// producer epoch, and acknowledges it. Nobody reads the partition.
+std::string status_of_unread_retry(bool is_truncated) {
+    Script script(Script::idempotent());
+    script.identity(7, 0).lead(1, 0, 0);
+    send_numbered(script, 0, 0);
+    script.append(1, 1, 0);
+    script.receiver(2).lead(2, 1, 0);
+    script.truncate(1, 1, 0);
+    script.identity(7, 1).again(1);
+    script.append(2, 1, 0, 1);
+    script.high_watermark(2, 1);
+    script.ack(1, 0);
+    if (is_truncated) script.truncate(2, 1, 0);
+    return script.status(Property::kAckedSurvives);
+}
+
+TEST(ProducerRetries, a_copy_in_a_new_producer_epoch_is_the_same_batch) {
+    EXPECT_EQ(status_of_unread_retry(false), "undecided*");
+    EXPECT_EQ(status_of_unread_retry(true), "violated*");
+}
+
 /// The producer with id 7 writes a batch twice. The log forgets a producer after that many copies.
 std::string duplicates_after_expiry(std::int64_t producer_id, std::int64_t copies) {
     Script script(Script::idempotent());

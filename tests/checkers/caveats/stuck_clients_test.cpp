@@ -31,6 +31,30 @@ std::string caveats_of_billing(const ToldTrial& trial) {
     return trial.caveats(Anomaly::kConsumerBehind, {.group = "billing"});
 }
 
+TEST(StuckClients, a_commit_stops_a_group_only_while_it_is_retried_for_a_deleted_topic) {
+    ToldTrial trial(with_member());
+    trial.begin();
+    const auto commit = [&](std::int64_t number) {
+        trial.tell("consumer-1", model::OffsetCommitBegan{.group = "billing",
+                                                          .partition = "orders-0",
+                                                          .offset = 1,
+                                                          .commit = number,
+                                                          .trigger = {},
+                                                          .generation = 1});
+    };
+    commit(1);
+    EXPECT_EQ(caveats_of_billing(trial), "");
+    trial.tell("broker-3", model::TopicDeleted{3, 1, 9, "orders", ToldTrial::kTopicId});
+    EXPECT_EQ(caveats_of_billing(trial), "commit-retried-for-deleted-topic");
+    trial.tell("consumer-1", model::OffsetCommitEnded{"billing", "orders-0", 1, 1,
+                                                      model::CommitOutcome::kFail, ""});
+    EXPECT_EQ(caveats_of_billing(trial), "");
+    commit(2);
+    trial.crash("consumer-1");
+    trial.start("consumer-1");
+    EXPECT_EQ(caveats_of_billing(trial), "");
+}
+
 TEST(StuckClients, only_a_damaged_record_that_a_follower_serves_stops_its_consumers) {
     RunConfig setup = ToldTrial::usual();
     for (NodeSetup& node : setup.nodes) node.rack = "a";

@@ -229,6 +229,43 @@ TEST_F(RecoveryAfterFaults, a_corrupt_file_explains_only_a_failure_to_use_that_f
     EXPECT_EQ(caveats_after(failure_in("/data-a", "open")), "corrupt-file");
 }
 
+TEST_F(RecoveryAfterFaults, a_corrupt_metadata_log_explains_a_controller_that_cannot_apply_it) {
+    trial.tell("broker-3", sim::DiskFaultStruck{.host = trial.host("broker-3"),
+                                                .fault = sim::DiskFaultId(1),
+                                                .path = "/data/__cluster_metadata-0/0.log",
+                                                .operation = sim::DiskOperation::kRead,
+                                                .effect = "rots_bit"});
+    const auto caveats_after = [this](const char* why) {
+        trial.start("broker-3");
+        trial.tell("broker-3", model::NodeFailed{.node = 3, .why = why});
+        trial.crash("broker-3");
+        return trial.caveats(Anomaly::kNoRecovery, {.node = "broker-3"});
+    };
+    EXPECT_EQ(caveats_after("no log directory can be used"), "");
+    EXPECT_EQ(caveats_after("the controller failed"), "corrupt-file");
+}
+
+TEST_F(RecoveryAfterFaults, corrupt_metadata_at_the_leader_stops_only_nodes_that_lack_it) {
+    constexpr const char* kLog = "__cluster_metadata-0";
+    const auto log = [&](std::int32_t node) { return ToldLog{node, "", kLog}; };
+    const auto caveats_of = [&](const char* node) {
+        return trial.caveats(Anomaly::kNoRecovery, {.node = node});
+    };
+    for (const std::int32_t node : {1, 2, 3}) {
+        const std::string name = ToldTrial::broker_name(node);
+        trial.tell(name, log(node).loaded({.log_end = node == 3 ? 0 : 2}), kLog);
+    }
+    trial.tell("broker-1",
+               model::KraftElectionStored{
+                   .node = 1, .epoch = 1, .leader = 1, .voted = 1, .voted_directory = ""},
+               kLog);
+    trial.rot("broker-2");
+    EXPECT_EQ(caveats_of("broker-3"), "") << "it does not fetch from broker 2";
+    trial.rot("broker-1");
+    EXPECT_EQ(caveats_of("broker-3"), "corrupt-record");
+    EXPECT_EQ(caveats_of("broker-2"), "");
+}
+
 TEST_F(RecoveryAfterFaults, writes_are_refused_only_if_fewer_replicas_run_than_the_minimum) {
     trial.crash("broker-3");
     trial.decide({.isr = {1}});

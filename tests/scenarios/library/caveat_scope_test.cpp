@@ -101,6 +101,7 @@ std::vector<std::string_view> caveat_ids() {
 /// The cause affects a client or a group, in all of its partitions.
 const std::set<std::string_view> kInAnyPartition{"access-refused",
                                                  "assignment-sent-once",
+                                                 "commit-retried-for-deleted-topic",
                                                  "consumer-refused",
                                                  "damaged-client-message",
                                                  "high-watermark-waits-for-follower",
@@ -229,6 +230,7 @@ const std::vector<Pairing> kPairings{
     {"clock-jump", kAfter, {kLoss, kSkip, kStuckGroup}},
     {"commit-after-leaving", kAfter, {kRepeat}},
     {"commit-without-leader-epoch", kAfter, {kRepeat}},
+    {"commit-retried-for-deleted-topic", kAfter, {kStuckGroup}},
     {"compacted-log-keeps-one-batch", kAfter, {kDuplicate}},
     {"compacted-producer-truncated", kAfter, {kDuplicate}},
     {"cooperative-revocation-skips-commit", kAfter, {kSkip}},

@@ -217,5 +217,40 @@ TEST_F(GroupCheckerTest, rejects_a_coordinator_that_loads_less_than_was_committe
     EXPECT_EQ(told.violated(), "loaded_offsets_match_log");
 }
 
+/// Broker 1 stores two offsets of one partition, and compacts its log if `compacts`. It loses the
+/// second offset if `loses`, and then loads no offset. Returns the violated invariants.
+std::string violated_by_empty_load(bool compacts, bool loses) {
+    constexpr const char* kOffsets = "__consumer_offsets-0";
+    Told told;
+    PartitionChanged created{};
+    created.topic = "__consumer_offsets";
+    told.tell(1, created, kOffsets);
+    const ToldLog log{1, "offsets-id", kOffsets};
+    for (const std::int64_t at : {0, 1}) {
+        told.tell(1, log.appended({at, at + 1, 0}), kOffsets);
+        told.tell(1, OffsetCommitted{.group = "billing",
+                                     .partition = "orders-0",
+                                     .offset = 7,
+                                     .member = "",
+                                     .generation = -1,
+                                     .coordinator_epoch = 0,
+                                     .written_at = at});
+    }
+    told.tell(1, log.high_watermark_moved(0, 2), kOffsets);
+    if (compacts) told.tell(1, log.cleaned(2, 1), kOffsets);
+    told.tell(1, CoordinatorLoaded{.partition = kOffsets,
+                                   .coordinator_epoch = 1,
+                                   .end = loses ? 1 : 2,
+                                   .groups = 0,
+                                   .offsets = 0});
+    return told.violated();
+}
+
+TEST(LoadedOffsets, may_lack_an_offset_only_if_it_was_compacted_and_its_successor_is_lost) {
+    EXPECT_EQ(violated_by_empty_load(true, true), "");
+    EXPECT_EQ(violated_by_empty_load(true, false), "loaded_offsets_match_log");
+    EXPECT_EQ(violated_by_empty_load(false, true), "loaded_offsets_match_log");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -442,6 +442,38 @@ TEST_F(KraftRestartTest, an_epoch_has_one_leader_on_all_disks) {
     EXPECT_EQ(told.violated(), "one_quorum_leader");
 }
 
+TEST_F(KraftRestartTest, a_power_loss_may_undo_the_restart_of_a_log_at_a_snapshot) {
+    append(1, 2, 3, 1, AppendedBy::kRaftLeader);
+    append(2, 2, 3, 1, AppendedBy::kReplication);
+    tell(2, KraftSnapshotCreated{.node = 2, .end = 2, .epoch = 1, .bytes = 1, .fetched = true, .high_watermark = 2, .log_end = 3});
+    tell(2, LogRestarted{.broker = 2, .topic_id = kLogId, .from = 3, .at = 2});
+    told.lose_power(2);
+    load(2, 3);
+    EXPECT_EQ(told.violated(), "");
+    load(2, 4);
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix metadata_logs_match");
+}
+
+TEST_F(KraftRestartTest, a_damaged_base_offset_may_lengthen_a_log) {
+    load(2, 2);
+    told.rot(2);
+    load(2, 1 << 24);
+    EXPECT_EQ(told.violated(), "");
+}
+
+TEST_F(KraftRestartTest, a_damaged_record_may_be_cut_off_long_after_the_damage) {
+    load(2, 2);
+    told.rot(2);
+    change(2, {KraftRole::kUnattached, 1, KraftRole::kFollower, 1, 1, 1});
+    append(1, 2, 3, 1, AppendedBy::kRaftLeader);
+    append(2, 2, 3, 1, AppendedBy::kReplication);
+    commit(1, 1, 3);
+    load(2, 0);
+    EXPECT_EQ(told.violated(), "");
+    load(1, 0);
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix majority_has_committed");
+}
+
 // --- Voters that lost their disks. [0, 2) is committed on nodes 1 and 2.
 
 TEST_F(KraftRestartTest, a_voter_that_lost_its_disk_does_not_break_the_majority) {

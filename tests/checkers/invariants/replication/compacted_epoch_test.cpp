@@ -63,6 +63,25 @@ TEST_F(CompactedEpoch, hides_nothing_from_a_leader_that_got_it) {
     EXPECT_EQ(caveats_after_copies(), "");
 }
 
+TEST(DeletedEpoch, hides_a_divergence_from_the_deletion_on) {
+    ToldTrial trial;
+    trial.begin();
+    trial.write(0);
+    trial.append(1, 1, 0);
+    trial.copy(2, 1, 0);
+    trial.truncate(1, 1);
+    trial.elect(1, 1, {1});
+    const sim::EventId acknowledged = trial.write(1, 1, 1, {1});
+    trial.delete_below(2, model::LogStartReason::kDeleteRecords);
+    const sim::EventId deleted = trial.decide({.leader = 1, .leader_epoch = 1, .isr = {1, 2}});
+    trial.tell_log(
+        2, model::LogStartMoved{2, ToldTrial::kTopicId, 0, 2, model::LogStartReason::kLeader});
+    trial.elect(2, 2, {2});
+    const Scope scope{"orders-0", Range::of(1), Range::of(1)};
+    EXPECT_EQ(trial.caveats(Anomaly::kLostWrite, scope, deleted), "deleted-epochs-hide-divergence");
+    EXPECT_EQ(trial.caveats(Anomaly::kLostWrite, scope, acknowledged), "");
+}
+
 RunConfig with_unclean_elections() {
     RunConfig setup = ToldTrial::usual();
     setup.topics[0].unclean_leader_election = true;

@@ -280,6 +280,18 @@ TEST_F(AckedSurvivesTest, the_last_isr_member_may_lose_records_in_a_power_loss) 
               "records on all members of the ISR and the ELR: broker-1 lost power");
 }
 
+TEST_F(AckedSurvivesTest, a_loss_dates_from_the_election_after_which_no_leader_had_the_record) {
+    trial.elect(2, 1);
+    trial.lose_from(2, 1);
+    trial.decide({.leader = 1, .leader_epoch = 2, .isr = {1}});
+    trial.lead(2, 1);  // Its epoch is over, so this removes nothing.
+    trial.lead(1, 2, {1});
+    trial.lose_from(1, 1);
+    trial.elect(1, 3, {1});
+    trial.read({0}, 1);
+    EXPECT_EQ(answer(trial), "violated all-replicas-lose-data");
+}
+
 TEST_F(AckedSurvivesTest, a_power_loss_of_one_of_two_isr_members_allows_no_loss) {
     trial.decide({.isr = {1, 2}});
     trial.lose_power("broker-1");

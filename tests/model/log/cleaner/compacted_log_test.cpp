@@ -249,6 +249,22 @@ TEST(CompactedLog, a_gap_between_segments_is_no_loss_even_if_the_topic_is_compac
     });
 }
 
+TEST(CompactedLog, a_gap_between_segments_is_no_loss_if_the_recovery_point_is_lost) {
+    LogWorld world;
+    world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
+        const auto log = must_open(fiber, directory, orders(kSmallSegments));
+        for (const char* key : {"a", "b", "a", "b", "c"}) put_alone(fiber, *log, {key, "1"});
+        ASSERT_TRUE(clean_all(fiber, *log, Offset(0), [] {}));
+    });
+    world.run([&](sim::Fiber& fiber, LogDirectory& directory) {
+        auto options = orders(kSmallSegments);
+        options.is_recovery_point_lost = true;
+        const auto log = must_open(fiber, directory, options);
+        EXPECT_EQ(read_segments(fiber, *log), "2:a=1 | 3:b=1 | 4:c=1");
+        EXPECT_EQ(log->recovery_point(), Offset(2));
+    });
+}
+
 TEST(CompactedLog, recovery_knows_where_epochs_began_whose_records_are_gone) {
     LogWorld world;
     std::vector<EpochStart> epochs;

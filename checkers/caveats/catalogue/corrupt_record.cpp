@@ -38,15 +38,16 @@ void add_corrupt_quorum_leader(Observation& seen) {
     if (!leader || !logs || !seen.run().is_running(*leader)) return;
     const auto damaged = seen.run().white_box().damage().damaged_at(*logs, *leader);
     if (!damaged) return;
+    const Cause cause = seen.after_healing(
+        fmt::format("the record at offset {} of the metadata log is damaged on the disk of its "
+                    "leader, {}, so no node can read that record from there",
+                    *damaged, seen.setup().node_name(*leader)));
+    // The leader does not become the active controller if it has yet to apply the record itself.
+    seen.add({Anomaly::kNoRecovery}, {.partition = std::string(kMetadataLabel)}, cause);
     const model::Offset end = logs->find(model::BrokerId(*leader))->end;
     for (const auto& [node, log] : logs->replicas) {
-        if (log.end >= end || log.end.value() > *damaged) continue;
-        const std::string name = seen.setup().node_name(node.value());
-        add_stuck_node(seen, name,
-                       seen.after_healing(fmt::format(
-                           "{} cannot copy the metadata log, because the record at offset {} is "
-                           "damaged on the disk of its leader, {}",
-                           name, *damaged, seen.setup().node_name(*leader))));
+        if (log.end < end && log.end.value() <= *damaged)
+            add_stuck_node(seen, seen.setup().node_name(node.value()), cause);
     }
 }
 

@@ -445,7 +445,13 @@ TEST_F(KraftRestartTest, an_epoch_has_one_leader_on_all_disks) {
 TEST_F(KraftRestartTest, a_power_loss_may_undo_the_restart_of_a_log_at_a_snapshot) {
     append(1, 2, 3, 1, AppendedBy::kRaftLeader);
     append(2, 2, 3, 1, AppendedBy::kReplication);
-    tell(2, KraftSnapshotCreated{.node = 2, .end = 2, .epoch = 1, .bytes = 1, .fetched = true, .high_watermark = 2, .log_end = 3});
+    tell(2, KraftSnapshotCreated{.node = 2,
+                                 .end = 2,
+                                 .epoch = 1,
+                                 .bytes = 1,
+                                 .fetched = true,
+                                 .high_watermark = 2,
+                                 .log_end = 3});
     tell(2, LogRestarted{.broker = 2, .topic_id = kLogId, .from = 3, .at = 2});
     told.lose_power(2);
     load(2, 3);

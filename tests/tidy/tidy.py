@@ -14,6 +14,7 @@ from pathlib import Path
 
 from citations import Pages
 from cpp_source import CppSource
+from event_words import Vocabulary
 from hidden_names import Name, clashes, names, twins
 
 sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cmake"))
@@ -92,6 +93,13 @@ PLACES = [
     ("random", "scenarios/tools/serve/http/access.cpp", "the token must not follow from the seed"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
+    *((f"word {word}", place, reason) for words, place, reason in (
+        ("changelog repartition", "checkers/app/traffic.cpp", "Kafka Streams names its topics so"),
+        ("sends_ sends_at_several_offsets", "checkers/consistency.cpp", "counters of a verdict"),
+        ("no_offset out_of_range", "checkers/explain/advice/", "the names of CauseKind"),
+        ("AAAAAAAAAAAAAAAAAAAAAQ", "checkers/invariants/kraft/", "the model formats this id"),
+        ("partition.metadata.tmp", "checkers/invariants/log/", "the model appends the suffix"),
+    ) for word in words.split()),
     ("name", "model/", "Kafka's own names for its parts: LogManager, ReplicaManager"),
 ]
 
@@ -271,6 +279,18 @@ def check_hidden_names(found: list[Name]) -> Iterator[Finding]:
                       f"{first.path}:{first.line}; name it otherwise")
 
 
+def check_event_words(root: Path, sources: dict[str, CppSource]) -> Iterator[Finding]:
+    vocabulary = Vocabulary([table for table in files_of(root, {".tsv"})
+                             if not table.is_relative_to(root / "tests")])
+    for path, source in sources.items():
+        vocabulary.learn(path, source)
+    for path, source in sources.items():
+        for line, word in vocabulary.unknown_in(path, source):
+            if not is_allowed(f"word {word}", path):
+                yield Finding(path, line, f"no event contains the word {word}; use the word that "
+                              "the model emits, or delete the check")
+
+
 def check_header(path: str, source: CppSource) -> Iterator[Finding]:
     if path.endswith(".h") and not source.code.lstrip().startswith("#pragma once"):
         yield Finding(path, 1, "no include guard; begin with #pragma once")
@@ -340,6 +360,7 @@ def event_headers(root: Path) -> Iterator[tuple[str, CppSource]]:
 def check_tree(root: Path) -> Iterator[Finding]:
     yield from check_readmes(root)
     names_found: list[Name] = []
+    sources: dict[str, CppSource] = {}
     for file in code_files(root):
         path = file.relative_to(root).as_posix()
         text = file.read_text(encoding="utf-8")
@@ -347,7 +368,7 @@ def check_tree(root: Path) -> Iterator[Finding]:
         if file.suffix == ".cpp" and path.startswith("tests/"):
             yield from check_is_built(root, file)
         if file.suffix in CPP and path.split("/")[0] in MAY_INCLUDE:
-            source = CppSource(text)
+            source = sources[path] = CppSource(text)
             for check in (check_header, check_includes, check_rooms, check_layers, check_bans,
                           check_functions):
                 yield from check(path, source)
@@ -357,6 +378,7 @@ def check_tree(root: Path) -> Iterator[Finding]:
             yield from check(path, source)
         names_found += names(path, source)
     yield from check_hidden_names(names_found)
+    yield from check_event_words(root, sources)
     yield from check_citations(root)
 
 

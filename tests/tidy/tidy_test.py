@@ -51,6 +51,26 @@ class Planted(unittest.TestCase):
         ):
             self.assert_caught("model/a.cpp", f"int x;\n{use}\n", 2, "wall clock")
 
+    def test_a_checker_may_wait_only_for_words_that_events_can_contain(self):
+        emitters = {
+            "model/facts/events.tsv": "namespace\tassize\nheader\tmodel/facts/a.h\tFacts\n"
+                                      "event\tLeft\ta\n\treason\tstd::string_view\tsuch as gone\n",
+            "model/wire/errors.tsv": "7\tTIMED_OUT\n",
+            "model/a.cpp": 'emit(Left{"fenced"});  // Not "gone".\n'
+                           "enum class Why { kShutDown };\nENUM_NAMES(Why);\n"
+                           "enum class Other { kGone };\n"}
+        for line, word in (('fact.reason == "gone"', "gone"),
+                           ('fact->reason != "fence"', "fence"),
+                           ('fact.reason.starts_with("gon")', "gon"),
+                           ('std::string_view kWhy = "gone"; fact.reason == kWhy', "gone"),
+                           ('kErrors = "TIMED_OUT NOT_THERE"', "NOT_THERE"),
+                           ('fact.reason == "fenced" || fact.reason == "shut_down"', None),
+                           ('fact.reason.starts_with("fence") && title == "gone"', None)):
+            found = findings({**emitters, "checkers/core/a.cpp": f"{line};\n"})
+            self.assertEqual([each.partition(";")[0] for each in found],
+                             [f"checkers/core/a.cpp:1: no event contains the word {word}"]
+                             if word else [], line)
+
     def test_a_citation_that_leads_nowhere_is_caught(self):
         rules = {"docs/kafka/rules.md": "# Rules\n\n## Changes of the ISR\n",
                  "docs/kafka/invariants.md": "| `isr_is_full` | R7 | It has all records. | |\n"}

@@ -27,6 +27,7 @@ PROGRAM = BUILD / "bin/assize"
 HEADER = "tests/mutants/mutant.h"
 NOT_BUILT = re.compile(r"\..*|build|out|docs|tests|__pycache__|.*\.md")
 POLL_SECONDS = 0.1
+VIOLATED = 1
 INTERRUPTED = 130
 
 stopping = threading.Event()
@@ -66,11 +67,11 @@ class Child:
         return os.waitid(os.P_PID, self.process.pid, flags) is not None
 
 
-def run(command: list, log: Path, **environment: str) -> int:
+def run(command: list, log: Path, **environment: str) -> Child:
     with Child(command, log, **environment) as child:
         while not child.has_ended():
             pass
-    return child.process.returncode
+    return child
 
 
 # --- The program with all mutants of a set.
@@ -133,7 +134,7 @@ def build(sources: dict[str, bytes], jobs: int) -> None:
     print(f"building: {log}", file=sys.stderr)
     for command in (["cmake", "-S", TREE, "--preset", "release", "-D", "ASSIZE_BUILD_TESTS=OFF"],
                     ["ninja", "-C", BUILD, "-k0", f"-j{jobs}", "assize"]):
-        if run(command, log) != 0:
+        if run(command, log).process.returncode != 0:
             sys.exit(f"{log.read_text()}score.py: {command[0]} failed")
 
 
@@ -150,15 +151,17 @@ def has_reached_its_end(result: dict) -> bool:
 
 def list_seeds(hunt: list, folder: Path, jobs: int) -> Path:
     """Hunts without a mutant, unless that was done before. Returns a folder that has a file for
-    each guard, with the seeds whose runs evaluate it."""
+    each guard, with the seeds whose runs evaluate it. The file `cost` beside that folder has the
+    CPU seconds of an average run."""
     if not (folder / "seeds").exists():
         shutil.rmtree(folder, ignore_errors=True)
         (folder / "seeds.part").mkdir(parents=True)
         print(f"hunting without a mutant: {folder / 'log'}", file=sys.stderr)
-        run([*hunt, "-j", str(jobs), "--out", folder], folder / "log",
-            ASSIZE_MUTANT_SEEDS=str(folder / "seeds.part"))
+        child = run([*hunt, "-j", str(jobs), "--out", folder], folder / "log",
+                    ASSIZE_MUTANT_SEEDS=str(folder / "seeds.part"))
         if not has_reached_its_end(read_hunt(folder)):
             sys.exit(f"score.py: the hunt did not reach its end: see {folder / 'log'}")
+        (folder / "cost").write_text(str(child.cpu_seconds / read_hunt(folder)["runs"]))
         (folder / "seeds.part").rename(folder / "seeds")
     return folder / "seeds"
 
@@ -192,7 +195,8 @@ def hunt_for(name: str, hunt: list, seeds: Path, folder: Path) -> dict:
                     kill = kind
                     break
                 alarms.append(kind["signature"])
-    record = {"killed": bool(kill), "cpu_seconds": round(child.cpu_seconds, 1), "alarms": alarms}
+    record = {"killed": bool(kill), "cpu_seconds": round(child.cpu_seconds, 1), "alarms": alarms,
+              "cpu_seconds_of_run": float((seeds.parent / "cost").read_text())}
     if kill:
         return record | {"runs": kill["first_run"], "guarantee": kill["property"],
                          "signature": kill["signature"], "plan": kill["plan"]}
@@ -203,18 +207,44 @@ def hunt_for(name: str, hunt: list, seeds: Path, folder: Path) -> dict:
                      "over_limit": result["endings"].get("over limit", 0)}
 
 
-def score(name: str, hunt: list, seeds: Path, results: Path) -> dict:
-    """Returns the saved record of a mutant; hunts for it if there is none."""
-    file = results / f"{name}.json"
-    if not file.exists():
-        try:
-            record = hunt_for(name, hunt, seeds, results / name)
-        except Unscored as error:
-            return {"error": str(error)}
-        file.with_suffix(".part").write_text(json.dumps(record, indent=2) + "\n")
-        file.with_suffix(".part").replace(file)
-        print(row(name, record), file=sys.stderr)
-    return json.loads(file.read_text())
+# --- A mutant that removes the fix which a scenario tests.
+
+def scenario_of(patch: Path) -> str | None:
+    match = re.search(r"^Scenario: (\S+)$", patch.read_text(encoding="utf-8"), re.MULTILINE)
+    return match and match[1]
+
+
+def run_scenario(name: str, scenario: str, folder: Path) -> dict:
+    folder.mkdir(parents=True, exist_ok=True)
+    command = [PROGRAM, "run", scenario, "--out", folder]
+    if run(command, folder / "without.log").process.returncode != 0:
+        raise Unscored(f"{scenario} fails without the mutant: see {folder / 'without.log'}")
+    child = run(command, folder / "log", ASSIZE_MUTANT=name)
+    if child.process.returncode not in (0, VIOLATED):
+        raise Unscored(f"{scenario} has no verdict: see {folder / 'log'}")
+    return {"killed": child.process.returncode == VIOLATED, "scenario": scenario, "runs": 1,
+            "cpu_seconds": round(child.cpu_seconds, 1), "alarms": []}
+
+
+# --- The results that were saved.
+
+class Kept:
+    """A file with one line of JSON for each mutant that was scored."""
+
+    def __init__(self, file: Path, key: str):
+        self.file, self.key, self.lock = file, key, threading.Lock()
+        lines = file.read_text(encoding="utf-8").splitlines() if file.exists() else []
+        self.lines = [json.loads(line) for line in lines if line.strip()]
+        self.records = {each["name"]: each for each in self.lines if each["key"] == key}
+        if others := sum(each["key"] != key for each in self.lines):
+            print(f"{file}: lines of other sources or options: {others}", file=sys.stderr)
+
+    def add(self, name: str, record: dict) -> None:
+        with self.lock:
+            self.lines.append({"name": name, "key": self.key} | record)
+            part = self.file.with_name(self.file.name + ".part")
+            part.write_text("".join(json.dumps(each) + "\n" for each in self.lines))
+            part.replace(self.file)
 
 
 # --- The table.
@@ -226,7 +256,8 @@ def row(name: str, record: dict) -> str:
     for key, words in (("error", "not scored"), ("left_out", "left out")):
         if key in record:
             return COLUMNS.format(name, words, "", "", record[key])
-    notes = [record.get("guarantee") or f"runs that evaluate the guard: {record['evaluated']}"]
+    notes = [record.get("guarantee") or record.get("scenario")
+             or f"runs that evaluate the guard: {record['evaluated']}"]
     if record.get("over_limit"):
         notes.append(f"runs over a limit: {record['over_limit']}")
     if record["alarms"]:
@@ -236,7 +267,7 @@ def row(name: str, record: dict) -> str:
 
 
 def print_table(records: dict[str, dict]) -> None:
-    print(COLUMNS.format("mutant", "result", "runs", "CPU s", "guarantee"))
+    print(COLUMNS.format("mutant", "result", "runs", "CPU s", "guarantee or scenario"))
     for name, record in sorted(records.items()):
         print(row(name, record))
     alarms = {alarm for record in records.values() for alarm in record.get("alarms", [])}
@@ -247,6 +278,11 @@ def print_table(records: dict[str, dict]) -> None:
     share = f" ({100 * sum(scored) / len(scored):.1f}%)" if scored else ""
     print(f"\nscore: {sum(scored)} of {len(scored)} killed{share}; {len(left_out)} left out; "
           f"{len(errors)} not scored")
+    # A user's hunt cannot skip runs, so each run counts with the cost of an average one.
+    hunted = [each for each in records.values() if "cpu_seconds_of_run" in each]
+    if minutes := sum(each["runs"] * each["cpu_seconds_of_run"] for each in hunted) / 60:
+        print(f"speed: {sum(each['killed'] for each in hunted) / minutes:.3g} killed per CPU "
+              f"minute, in {minutes:.1f} minutes if no run is skipped")
 
 
 def parse(arguments: list[str]) -> argparse.Namespace:
@@ -258,9 +294,13 @@ def parse(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument("-j", "--jobs", type=int, default=len(os.sched_getaffinity(0)),
                         help="compilers, then mutants at a time; default: all cores")
     parser.add_argument("--only", nargs="+", metavar="NAME", help="score only these mutants")
+    parser.add_argument("--keep", type=Path, metavar="FILE",
+                        help="save each result there, and skip the mutants that it has")
     parser.add_argument("--check", action="store_true", help="only test that the patches apply")
     own = arguments.index("--") if "--" in arguments else len(arguments)
     options = parser.parse_args(arguments[:own])
+    if options.keep and not options.keep.parent.is_dir():
+        parser.error(f"--keep: {options.keep.parent} is not a folder")
     options.for_hunt = arguments[own + 1:]
     options.patches = sorted((HERE / options.set).glob("*.patch"))
     if not options.patches:
@@ -288,31 +328,45 @@ def main(options: argparse.Namespace) -> int:
 
     hunt = [PROGRAM, "hunt", "--runs", str(options.runs), "--seed", str(options.seed),
             "--no-shrink", *options.for_hunt]
+    scenarios = {patch.stem: scenario_of(patch) for patch in options.patches}
     # Results of other sources or options are in another folder, so that no score mixes them.
-    key = hashlib.sha256(repr((sources, hunt[1:])).encode()).hexdigest()[:8]
+    key = hashlib.sha256(repr((sources, hunt[1:], scenarios)).encode()).hexdigest()[:8]
     results = WORK / f"{Path(options.set).name}-{key}"
     results.mkdir(parents=True, exist_ok=True)
     try:
         fcntl.flock(os.open(WORK / "lock", os.O_CREAT), fcntl.LOCK_EX | fcntl.LOCK_NB)
     except BlockingIOError:
         sys.exit(f"score.py: another score.py is using {WORK}")
-    build(sources, options.jobs)
+    kept = Kept(options.keep or results / "results.jsonl", key)
+    known = (kept.records | {name: {"error": error} for name, error in errors.items()}
+             | {name: {"left_out": reason} for name, reason in options.left_out.items()})
+    names = list(dict.fromkeys(options.only or scenarios))
     print(f"results: {results}", file=sys.stderr)
-    seeds = list_seeds(hunt, results / "unmodified", options.jobs)
+    if remaining := [name for name in names if name not in known]:
+        build(sources, options.jobs)
+    needs_hunt = any(not scenarios[name] for name in remaining)
+    seeds = list_seeds(hunt, results / "unmodified", options.jobs) if needs_hunt else None
 
     def record_of(name: str) -> dict:
-        if name in options.left_out:
-            return {"left_out": options.left_out[name]}
-        return {"error": errors[name]} if name in errors else score(name, hunt, seeds, results)
+        if name in known:
+            return known[name]
+        try:
+            record = (run_scenario(name, scenarios[name], results / name) if scenarios[name]
+                      else hunt_for(name, hunt, seeds, results / name))
+        except Unscored as error:
+            return {"error": str(error)}
+        kept.add(name, record)
+        print(row(name, record), file=sys.stderr)
+        return record
 
-    names = list(dict.fromkeys(options.only or (patch.stem for patch in options.patches)))
     with ThreadPoolExecutor(options.jobs) as pool:
         try:
             records = dict(zip(names, pool.map(record_of, names)))
         finally:
             stopping.set()
     print_table(records)
-    return 1 if any("error" in each for each in records.values()) else 0
+    return int(any("error" in each or ("scenario" in each and not each["killed"])
+                   for each in records.values()))
 
 
 if __name__ == "__main__":

@@ -4,6 +4,7 @@
     score_test.py COMPILER
 """
 
+import json
 import os
 import select
 import shutil
@@ -87,7 +88,8 @@ class Score(unittest.TestCase):
             r"missed survived 50 \S+ runs that evaluate the guard: 2; alarms also without it: 1 "
             r"unreached survived 50 \S+ runs that evaluate the guard: 0 "
             r"killed with the signature of an alarm without a mutant: found "
-            r"score: 2 of 4 killed \(50.0%\); 1 left out; 1 not scored$")
+            r"score: 2 of 4 killed \(50.0%\); 1 left out; 1 not scored "
+            r"speed: \S+ killed per CPU minute, in \S+ minutes if no run is skipped$")
         self.assertEqual(code, 1)
         for _, pid, *arguments in self.hunts():
             self.assertIn("--strict", arguments)
@@ -99,7 +101,7 @@ class Score(unittest.TestCase):
         self.edit("missed 1\n", "")
         self.assertEqual(self.score("--check"), (
             1, "missed: the patch does not apply to model/log.cpp 5 of 6 patches apply"))
-        self.assertIn("missed not scored", self.score("--only", "missed")[1])
+        self.assertIn("missed not scored", self.score("--only", "missed", "unreached")[1])
         patched = (self.copy / "model/log.cpp").read_text()
         self.assertTrue(patched.startswith('#include "tests/mutants/mutant.h"\ndies 0\n'))
         self.assertIn('found 1\nmutant("found")\nfound 2\n', patched)
@@ -132,6 +134,37 @@ class Score(unittest.TestCase):
             select.select([hunt], [], [])  # Returns when the hunt has ended.
         self.assertIn("score: 1 of 2 killed", self.score(*chosen)[1])
         self.assertEqual([each[0] for each in self.hunts()], ["found"] + ["missed"] * 3)
+
+    def test_another_machine_goes_on_from_the_kept_file(self):
+        keep = ["--keep", self.root / "out/kept", "--only", "found"]
+        self.score(*keep)
+        shutil.rmtree(self.root / "build")
+        self.assertIn("score: 1 of 2 killed", self.score(*keep, "missed")[1])
+        self.assertEqual([each[0] for each in self.hunts()], ["found", "missed"])
+
+        lines = [json.loads(line) | {"cpu_seconds_of_run": 2}
+                 for line in (self.root / "out/kept").read_text().splitlines()]
+        lines[1]["runs"] = 113  # The other mutant was killed in run 7.
+        self.write("out/kept", "".join(json.dumps(line) + "\n" for line in lines))
+        shutil.rmtree(self.root / "build")
+        self.assertIn("speed: 0.25 killed per CPU minute, in 4.0 min",
+                      self.score(*keep, "missed")[1])
+        self.assertFalse(self.copy.exists())
+
+        self.assertIn("lines of other sources or options: 2", self.score(*keep, "--seed", "2")[1])
+        self.assertEqual(len(self.hunts()), 3)
+
+    def test_a_scenario_must_pass_with_its_fix_and_fail_without_it(self):
+        for scenario, code, result in (("0_1", 0, "found killed 1"),
+                                       ("0_0", 1, "found survived 1"),
+                                       ("1_1", 1, "1_1 fails without the mutant"),
+                                       ("0_65", 1, "0_65 has no verdict")):
+            self.write("tests/mutants/set/found.patch",
+                       f"Scenario: {scenario}\n\n{patch_of('found')}")
+            actual, output = self.score("--only", "found")
+            self.assertEqual(actual, code, output)
+            self.assertIn(result, output)
+        self.assertEqual(self.hunts(), [])
 
     def test_a_name_without_a_patch_is_refused(self):
         self.assertIn("--only: the set has no patch for typo", self.score("--only", "typo")[1])

@@ -52,5 +52,7 @@ def hunt() -> None:
 if Path(sys.argv[0]).name == "ninja":
     Path(option("-C"), "bin").mkdir(parents=True, exist_ok=True)
     shutil.copy(sys.argv[0], Path(option("-C"), "bin/assize"))
+elif sys.argv[1] == "run":  # The scenario is named after its exit codes without and with a mutant.
+    sys.exit(int(sys.argv[2].split("_")["ASSIZE_MUTANT" in os.environ]))
 elif Path(sys.argv[0]).name == "assize":
     hunt()

@@ -162,3 +162,10 @@ assize_test(
 
 add_subdirectory(jepsen/history)
 add_subdirectory(jepsen)
+
+# Runs the programs above again, except the one with whole clusters, and collects what fires.
+get_directory_property(programs BUILDSYSTEM_TARGETS)
+list(FILTER programs INCLUDE REGEX "_test$")
+list(REMOVE_ITEM programs checkers_runs_test)
+list(TRANSFORM programs REPLACE ".+" "$<TARGET_FILE:\\0>")
+assize_script_test(every_check_fires SCRIPT fired_test.py LABEL checkers ARGUMENTS ${programs})

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/check.h"
+#include "tests/checkers/fired.h"
 #include "tests/checkers/outcomes.h"
 #include "tests/checkers/told_history.h"
 
@@ -19,6 +20,11 @@ class JudgedHistory : public ToldHistory {
 public:
     JudgedHistory(RunConfig setup, CheckerSetOptions options, sim::Duration step)
         : ToldHistory(step), judge_(std::move(setup), trace_, std::move(options)) {}
+    ~JudgedHistory() {
+        note_fired(judge_.white_box());
+        if (!verdict_) return;
+        for (const PropertyVerdict& each : verdict_->properties) note_fired(each);
+    }
 
     static std::string broker_name(std::int32_t broker) {
         return "broker-" + std::to_string(broker);

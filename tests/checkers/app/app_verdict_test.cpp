@@ -79,6 +79,8 @@ public:
         }
         judged = finish();
         add_app_verdict(setup_, history_, run_state(), judged);
+        note_fired(least());
+        note_fired(most());
         std::string text =
             fmt::format("{} {}", to_string(least().status), to_string(most().status));
         if (delivery >= judged.deliveries.size()) return text;

@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/checkers/fired.h"
+
 namespace assize::checkers::app {
 namespace {
 
@@ -41,7 +43,10 @@ TEST(ClientProgress, work_that_waits_for_the_timeout_on_a_healthy_cluster_is_stu
     history.pass(60_s);
     EXPECT_EQ(history.progress.stalled_for(history.now), 60_s);
     EXPECT_EQ(history.stop(), Status::kViolated);
-    EXPECT_EQ(history.progress.verdict(Promise::kNone).summary, "shop waits");
+    const PropertyVerdict verdict = history.progress.verdict(Promise::kNone);
+    EXPECT_EQ(verdict.name, "app.progress");
+    EXPECT_EQ(verdict.summary, "shop waits");
+    note_fired(verdict);
 }
 
 TEST(ClientProgress, work_that_waits_for_less_is_undecided) {

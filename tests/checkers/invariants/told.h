@@ -11,6 +11,7 @@
 
 #include "checkers/caveats/trackers/white_box_trackers.h"
 #include "checkers/invariants/white_box.h"
+#include "tests/checkers/fired.h"
 #include "tests/checkers/told_history.h"
 
 namespace assize::checkers {
@@ -27,6 +28,7 @@ public:
         for (std::int32_t id = 0; id < 5; ++id) emitter(process_name(id));
         for (std::int32_t broker = 1; broker < 5; ++broker) start(broker);
     }
+    ~Told() { note_fired(box_); }
 
     template <class F>
     sim::EventId tell(std::int32_t broker, const F& fact, const char* partition = kPartition) {

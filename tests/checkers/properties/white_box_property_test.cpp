@@ -470,5 +470,23 @@ TEST(WhiteBoxProperty, is_vacuous_when_nothing_puts_it_to_the_test) {
     }
 }
 
+TEST(TimeoutsEnforced, rejects_a_leader_that_keeps_a_lagging_follower) {
+    using namespace sim::literals;
+    RunConfig setup = ToldTrial::usual();
+    setup.nodes = {{.id = 1, .name = "broker-1", .timeouts = NodeTimeouts{2_s, 2_s, 2_s, 1_s}}};
+    for (const auto& [lag, status] : {std::pair(1_s, Status::kVacuous), {9_s, Status::kViolated}}) {
+        ToldTrial trial(setup);
+        trial.begin();
+        trial.append(1, 0, 0);
+        trial.wait(lag);
+        trial.tell("broker-1", MessageReceived{.api = "Metadata",
+                                               .side = MessageSide::kRequest,
+                                               .peer = trial.host("producer-1"),
+                                               .correlation_id = 0,
+                                               .bytes = 1});
+        EXPECT_EQ(trial.about(Property::kTimeoutsEnforced).status, status);
+    }
+}
+
 }  // namespace
 }  // namespace assize::checkers

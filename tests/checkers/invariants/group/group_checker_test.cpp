@@ -206,6 +206,30 @@ TEST_F(GroupCheckerTest, rejects_an_offset_that_expires_while_a_member_reads_the
     EXPECT_EQ(told.violated(), "used_offsets_never_expire");
 }
 
+TEST_F(GroupCheckerTest, rejects_a_stable_read_of_an_offset_that_a_transaction_may_replace) {
+    const auto fetch = [&](std::string_view partition, bool require_stable) {
+        told.tell(1, CommittedOffsetFetched{.group = "billing",
+                                            .partition = partition,
+                                            .offset = 7,
+                                            .coordinator_epoch = 0,
+                                            .require_stable = require_stable});
+    };
+    told.tell(1, OffsetPending{.group = "billing",
+                               .partition = "orders-0",
+                               .offset = 9,
+                               .member = "ann",
+                               .generation = 1,
+                               .producer_id = 7,
+                               .producer_epoch = 0,
+                               .coordinator_epoch = 0,
+                               .written_at = 0});
+    fetch("orders-0", false);
+    fetch("orders-1", true);
+    EXPECT_EQ(told.violated(), "");
+    fetch("orders-0", true);
+    EXPECT_EQ(told.violated(), "stable_offset_fetch_waits");
+}
+
 TEST_F(GroupCheckerTest, rejects_a_coordinator_that_loads_less_than_was_committed) {
     enter("", "Stable", 1);
     commit("ann", 1);

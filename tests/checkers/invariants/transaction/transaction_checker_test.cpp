@@ -112,6 +112,21 @@ TEST_F(TransactionCheckerTest, accepts_a_replaced_leader_that_appends_late_recor
 
 // --- What it rejects.
 
+TEST_F(TransactionCheckerTest, rejects_a_second_coordinator_in_an_epoch) {
+    const auto load = [&](std::int32_t broker, std::int32_t epoch) {
+        told.tell(broker, TransactionCoordinatorLoaded{.partition = "__transaction_state-0",
+                                                       .coordinator_epoch = epoch,
+                                                       .end = 0,
+                                                       .transactions = 0});
+    };
+    load(1, 0);
+    load(1, 0);
+    load(2, 1);
+    EXPECT_EQ(violated(), "");
+    load(1, 1);
+    EXPECT_EQ(violated(), "one_coordinator_per_epoch");
+}
+
 TEST_F(TransactionCheckerTest, rejects_a_commit_that_becomes_an_abort) {
     begin();
     state({"Empty", "Ongoing", 0});

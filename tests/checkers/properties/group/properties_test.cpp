@@ -323,6 +323,15 @@ TEST_F(GroupPropertiesTest, a_commit_of_an_old_generation_must_be_refused) {
                 HasSubstr("only_current_members_commit"));
 }
 
+// --- group.protocol
+
+TEST_F(GroupPropertiesTest, a_group_must_not_become_stable_without_a_rebalance) {
+    enter("", "Empty", 1);
+    enter("Empty", "Stable", 2);
+    EXPECT_EQ(status(Property::kGroupProtocol), "violated*");
+    EXPECT_THAT(verdict(Property::kGroupProtocol).summary, HasSubstr("valid_group_states"));
+}
+
 // --- group.offsets-survive
 
 TEST_F(GroupPropertiesTest, the_last_commit_is_returned) {

@@ -98,6 +98,14 @@ struct AbortedTxn {
     bool operator==(const AbortedTxn&) const = default;
 };
 
+/// A place in the files of a log.
+struct FilePosition {
+    Offset segment{0};  // The base offset of the segment.
+    std::int64_t byte = 0;
+
+    bool operator==(const FilePosition&) const = default;
+};
+
 /// What a read found, with the log's offsets of the same moment.
 struct FetchData {
     wire::Bytes records;  // Whole batches; the first may begin before the offset asked for.
@@ -109,6 +117,7 @@ struct FetchData {
     /// The bytes that count against the limits: those of `records`, and of a partial batch behind
     /// them, which Kafka sends, too.
     std::int64_t size_read = 0;
+    FilePosition position = {};  // Where `records` begin.
 };
 
 /// Special timestamps of ListOffsets.

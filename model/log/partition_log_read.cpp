@@ -90,6 +90,7 @@ PartitionLog::Result<FetchData> PartitionLog::read_once(sim::Fiber& fiber,
             // After compaction the next batch may be above the bound.
             if (*whole == 0) break;
             data.size_read = static_cast<std::int64_t>(bytes.size());
+            data.position = {segment->base(), found->end - data.size_read};
             data.records = bytes.slice(0, *whole);
             break;
         }

@@ -64,6 +64,7 @@ struct FetchedPartition {
     std::vector<log::AbortedTxn> aborted = {};
     wire::Bytes records = {};
     std::int64_t size_read = 0;  // Counts against the limits of the fetch: see FetchData.
+    log::FilePosition position = {};
     /// False if the broker's metadata had no such partition when the fetch arrived.
     bool is_known = true;
 

@@ -155,9 +155,10 @@ public:
     FetchedPartition read(sim::Fiber& fiber, const FetchParams& params, const PartitionFetch& fetch,
                           std::int32_t max_bytes, log::MinOneMessage min_one_message);
     /// Returns the batches that have taken the place of `size` bytes of a follower's fetch since
-    /// a truncation. None if the log is shorter now, or was truncated below the fetch offset.
+    /// a truncation. None if the log is shorter now, or if the batch with the fetch offset no
+    /// longer begins at `position`.
     std::optional<wire::Bytes> overwritten_records(sim::Fiber& fiber, const PartitionFetch& fetch,
-                                                   std::int32_t size);
+                                                   log::FilePosition position, std::int32_t size);
     /// Returns true if such a fetch would fail now.
     bool refuses(const FetchParams& params, const PartitionFetch& fetch) const {
         return refusal(params, fetch).has_value();

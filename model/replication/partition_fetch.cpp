@@ -85,21 +85,21 @@ FetchedPartition Partition::read(sim::Fiber& fiber, const FetchParams& params,
             .preferred_read_replica = std::nullopt,
             .aborted = std::move(data->aborted),
             .records = std::move(data->records),
-            .size_read = data->size_read};
+            .size_read = data->size_read,
+            .position = data->position};
 }
 
 std::optional<wire::Bytes> Partition::overwritten_records(sim::Fiber& fiber,
                                                           const PartitionFetch& fetch,
+                                                          log::FilePosition position,
                                                           std::int32_t size) {
     if (stopped_) return std::nullopt;
-    // The records are at their old position in the file only if the log before them is the same.
-    if (const auto diverging = divergence(fetch); !diverging || *diverging) return std::nullopt;
     const auto log = log_;
     auto data = log->read(fiber, {.from = fetch.fetch_offset,
                                   .max_bytes = size,
                                   .isolation = log::FetchIsolation::kLogEnd,
                                   .min_one_message = log::MinOneMessage::kNo});
-    if (!data || data->size_read < size) return std::nullopt;
+    if (!data || data->position != position || data->size_read < size) return std::nullopt;
     return std::move(data->records);
 }
 

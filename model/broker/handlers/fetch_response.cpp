@@ -136,6 +136,7 @@ void put(wire::FetchResponse& response, const FetchSet::Key& asked, ResponsePart
 struct FileSlice {
     std::shared_ptr<Partition> replica;
     PartitionFetch fetch;
+    log::FilePosition position;
     std::uint64_t truncations;  // Of the log, before the delay.
     std::size_t topic;          // The place in the response.
     std::size_t partition;
@@ -147,7 +148,7 @@ void add_slice(const FetchSet::Entry& entry, const wire::FetchResponse& response
     const auto& partitions = response.responses.back().partitions;
     const auto replica = entry.read_from.lock();
     if (!replica || !replica->log() || partitions.back().records->empty()) return;
-    slices.push_back({replica, entry.fetch, replica->log()->truncations(),
+    slices.push_back({replica, entry.fetch, entry.found.position, replica->log()->truncations(),
                       response.responses.size() - 1, partitions.size() - 1});
 }
 
@@ -160,7 +161,9 @@ void send_late(sim::Fiber& fiber, const FetchParams& params, const std::vector<F
         if (!params.follower || !log || log->truncations() == slice.truncations) continue;
         auto& records = response.responses[slice.topic].partitions[slice.partition].records;
         const auto size = static_cast<std::int32_t>(records->size());
-        if (auto now = slice.replica->overwritten_records(fiber, slice.fetch, size)) records = now;
+        const auto now =
+            slice.replica->overwritten_records(fiber, slice.fetch, slice.position, size);
+        if (now) records = now;
     }
 }
 

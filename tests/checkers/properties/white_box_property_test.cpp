@@ -473,7 +473,7 @@ TEST(WhiteBoxProperty, is_vacuous_when_nothing_puts_it_to_the_test) {
 TEST(TimeoutsEnforced, rejects_a_leader_that_keeps_a_lagging_follower) {
     using namespace sim::literals;
     RunConfig setup = ToldTrial::usual();
-    setup.nodes = {{.id = 1, .name = "broker-1", .timeouts = NodeTimeouts{2_s, 2_s, 2_s, 1_s}}};
+    setup.nodes.front().timeouts = NodeTimeouts{2_s, 2_s, 2_s, 1_s};
     for (const auto& [lag, status] : {std::pair(1_s, Status::kVacuous), {9_s, Status::kViolated}}) {
         ToldTrial trial(setup);
         trial.begin();

@@ -3,6 +3,7 @@ assize_test(
   LABEL scenarios
   SOURCES
   ../run/recorded.cpp
+  awaited_events_test.cpp
   both_modes_test.cpp
   clients_only_test.cpp
   caveat_scope_test.cpp

@@ -217,6 +217,26 @@ TEST_P(PlantedBugsTest, is_in_the_table_of_the_documentation_if_it_is_invented) 
     EXPECT_EQ(table.find(row) != std::string::npos, source_of(bug).empty()) << row;
 }
 
+// A scenario that describes a fix must fail without it, also with its own seed. See
+// tests/mutants/README.md for the fixes that no planted bug removes.
+TEST(ScenarioOfAFix, fails_with_the_planted_bug_that_removes_the_fix) {
+    const std::pair<const char*, PlantedBug> cases[]{
+        {"one_way_cut", PlantedBug::kLaggingFollowerStays},
+        {"zk_leader_crash", PlantedBug::kAckNewleaderBeforeSync},
+        {"zk_session_expires", PlantedBug::kStaleZkVersion},
+        {"zk_zombie_controller", PlantedBug::kNoControllerEpochFencing},
+        {"zombie_consumer", PlantedBug::kCommitFromOldGeneration},
+        {"zombie_leader", PlantedBug::kAcknowledgeBeforeIsr},
+    };
+    for (const auto& [name, bug] : cases) {
+        const Scenario scenario = read_library_file(name);
+        Plan plan = plan_of(scenario, scenario.seed);
+        plan.cluster.bug = bug;
+        const RunResult result = run(plan, {.stop_at_violation = true});
+        EXPECT_NE(broken_promises(result.verdict), "") << name;
+    }
+}
+
 INSTANTIATE_TEST_SUITE_P(
     All, PlantedBugsTest,
     testing::Values(

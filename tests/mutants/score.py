@@ -27,7 +27,7 @@ PROGRAM = BUILD / "bin/assize"
 HEADER = "tests/mutants/mutant.h"
 NOT_BUILT = re.compile(r"\..*|build|out|docs|tests|__pycache__|.*\.md")
 POLL_SECONDS = 0.1
-VIOLATED = 1
+FAILED = (1, 2, 5)  # The exit codes for a violation, unreadable records, and a crash of the model.
 INTERRUPTED = 130
 
 stopping = threading.Event()
@@ -220,9 +220,9 @@ def run_scenario(name: str, scenario: str, folder: Path) -> dict:
     if run(command, folder / "without.log").process.returncode != 0:
         raise Unscored(f"{scenario} fails without the mutant: see {folder / 'without.log'}")
     child = run(command, folder / "log", ASSIZE_MUTANT=name)
-    if child.process.returncode not in (0, VIOLATED):
+    if child.process.returncode not in (0, *FAILED):
         raise Unscored(f"{scenario} has no verdict: see {folder / 'log'}")
-    return {"killed": child.process.returncode == VIOLATED, "scenario": scenario, "runs": 1,
+    return {"killed": child.process.returncode != 0, "scenario": scenario, "runs": 1,
             "cpu_seconds": round(child.cpu_seconds, 1), "alarms": []}
 
 

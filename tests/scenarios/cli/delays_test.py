@@ -94,17 +94,14 @@ class Delays(unittest.TestCase):
                           if each["t"] > began and each["fact"]["fenced"]], [])
 
     def test_a_follower_skips_the_batches_of_an_overwritten_response(self):
-        def is_appended(*options) -> bool:
-            self.run_file("fetch_response_overwritten", *options)
-            sent = next(each for each in self.events("work_resumed")
-                        if each["fact"]["point"] == "fetch_send")
-            self.assertLess(self.events("log_truncated")[0]["t"], sent["t"])
-            return any(each["process"] == "broker-3" and "orders-0, epoch 1" in each["line"]
-                       and each["t"] < sent["t"] + 500 * MS
-                       for each in self.events("batch_appended"))
-
-        self.assertFalse(is_appended())
-        self.assertTrue(is_appended("--bug", "fetch_not_fenced"))
+        self.run_file("fetch_response_overwritten")
+        sent = next(each for each in self.events("work_resumed")
+                    if each["fact"]["point"] == "fetch_send")
+        self.assertLess(self.events("log_truncated")[0]["t"], sent["t"])
+        self.assertEqual([each for each in self.events("batch_appended")
+                          if each["process"] == "broker-3" and "orders-0" in each["line"]
+                          and sent["t"] <= each["t"] < sent["t"] + 500 * MS], [])
+        self.run_file("fetch_response_overwritten", "--bug", "fetch_not_fenced", exit_code=1)
 
     def test_the_shrinker_keeps_a_needed_delay_and_makes_it_simpler(self):
         (self.folder / "s.toml").write_text(SMALL + delay("fetcher_append", 'by = "37777ms"'))

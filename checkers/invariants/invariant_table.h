@@ -49,6 +49,11 @@ enum class Invariant : std::uint8_t {
     // ZAB, ZooKeeper's broadcast protocol.
     kOneZabLeader, kZabLogsInOrder, kZabSyncsBeforeAck, kZabMajorityHasCommitted,
     kZabKeepsCommitted, kZabAppliesInOrder, kZabStateIsDurable,
+    // Stale messages.
+    kStaleBrokerEpochRejected, kStaleLeaderEpochRejected, kStaleQuorumEpochRejected,
+    kStaleGenerationRejected, kStaleProducerRejected, kStaleMarkerRejected, kStaleRoleIgnored,
+    kReplicaIgnoresStaleResponse, kConsumerIgnoresStaleResponse, kStaleAssignmentIgnored,
+    kProducerKeepsNewerLeader,
 };
 // clang-format on
 /// Users see the enumerators under names such as "one_leader_per_epoch".

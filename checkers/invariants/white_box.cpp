@@ -89,6 +89,13 @@ void WhiteBox::add_checkers() {
     router_.add(sessions_);
     router_.add(directories_);
     router_.add(min_isr_);
+    router_.add(exchanges_);
+    router_.add<&RequestGuards::on_message>(request_guards_);
+    router_.add<&RequestGuards::on_state>(request_guards_);
+    if (!zookeeper_) router_.add<&RequestGuards::on_kraft_decision>(request_guards_);
+    router_.add(replica_guards_);
+    router_.add<&ClientGuards::on_consumer>(client_guards_);
+    router_.add<&ClientGuards::on_producer>(client_guards_);
     router_.add<&TimeoutChecker::on_world>(timeouts_);
     router_.add<&TimeoutChecker::on_message>(timeouts_);
     router_.add<&TimeoutChecker::on_delay>(timeouts_);
@@ -97,7 +104,8 @@ void WhiteBox::add_checkers() {
 }
 
 void WhiteBox::on_event(const sim::Event& event) {
-    if (is_superseded(event)) return;
+    // A guard depends on what the controller knows, which can be less than what the znodes say.
+    if (is_superseded(event)) return request_guards_.on_decision(event);
     violations_.set_event(event.last_id());
     damage_.begin(event.last_id());
     router_.on_event(event);

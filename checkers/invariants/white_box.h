@@ -9,6 +9,9 @@
 #include "checkers/invariants/cause_trackers.h"
 #include "checkers/invariants/group/group_checker.h"
 #include "checkers/invariants/group/offsets_checker.h"
+#include "checkers/invariants/guards/client_guards.h"
+#include "checkers/invariants/guards/replica_guards.h"
+#include "checkers/invariants/guards/request_guards.h"
 #include "checkers/invariants/kraft/controller_checker.h"
 #include "checkers/invariants/kraft/kraft_checker.h"
 #include "checkers/invariants/log/index_checker.h"
@@ -145,6 +148,10 @@ private:
     DirectoryChecker directories_;
     MinIsrChecker min_isr_{shadows_, violations_};
     TimeoutChecker timeouts_;
+    Exchanges exchanges_;
+    RequestGuards request_guards_{trace_, violations_};
+    ReplicaGuards replica_guards_{trace_, processes_, exchanges_, violations_};
+    ClientGuards client_guards_{exchanges_, violations_};
     Router router_;
 };
 

@@ -41,7 +41,8 @@ void emit_sent(const sim::Incarnation& incarnation, const Message& message, sim:
                                  .peer = message.peer,
                                  .correlation_id = message.correlation_id,
                                  .bytes = message.bytes,
-                                 .error = error},
+                                 .error = error,
+                                 .answers = message.request},
                      about(message, frame));
 }
 
@@ -51,7 +52,8 @@ void emit_received(const sim::Incarnation& incarnation, const Message& message,
                                      .side = message.side,
                                      .peer = message.peer,
                                      .correlation_id = message.correlation_id,
-                                     .bytes = message.bytes},
+                                     .bytes = message.bytes,
+                                     .epochs = message.epochs},
                      about(message, frame));
 }
 

@@ -18,8 +18,10 @@ struct Message {
     MessageSide side;
     sim::HostId peer;
     std::int32_t correlation_id;
-    std::size_t bytes;                               // Including the four bytes of its size.
-    wire::ErrorCode error = wire::ErrorCode::kNone;  // The first error in a response.
+    std::size_t bytes;                                     // Including the four bytes of its size.
+    wire::ErrorCode error = wire::ErrorCode::kNone;        // The first error in a response.
+    std::optional<sim::MessageId> request = std::nullopt;  // At a server: the request's frame.
+    CarriedEpochs epochs = {};
 };
 
 /// Returns true if requests or responses of that API change state. False for APIs that only read,

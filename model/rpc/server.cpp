@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "model/rpc/carried_epochs.h"
 #include "model/rpc/frame_reader.h"
 #include "model/rpc/message_facts.h"
 #include "model/rpc/server_channel.h"
@@ -26,13 +27,15 @@ const wire::RequestHeader kNoHeader{.api_key = static_cast<wire::ApiKey>(-1),
                                     .client_id = std::nullopt};
 
 Message message(const RequestContext& context, MessageSide side, std::size_t bytes,
-                wire::ErrorCode error) {
+                wire::ErrorCode error, CarriedEpochs epochs = {}) {
     return {.api = context.header.api_key,
             .side = side,
             .peer = context.peer.host,
             .correlation_id = context.header.correlation_id,
             .bytes = bytes,
-            .error = error};
+            .error = error,
+            .request = context.message,
+            .epochs = epochs};
 }
 
 }  // namespace
@@ -129,7 +132,8 @@ HandlerResult Server::answer_to(sim::Fiber& fiber, RequestContext& context, wire
     context.header = std::move(*header);
     const std::size_t bytes = wire::kFramePrefixSize + context.size_bytes;
     emit_received(fiber.incarnation(),
-                  message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone),
+                  message(context, MessageSide::kRequest, bytes, wire::ErrorCode::kNone,
+                          carried_epochs(context.header, reader)),
                   context.message);
     if (channel) {
         if (auto answer = channel->on_request(fiber, reader)) return std::move(*answer);

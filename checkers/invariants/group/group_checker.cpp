@@ -46,7 +46,7 @@ void GroupChecker::on_event(const Events& event) {
     static_cast<void>(take(event.as<OffsetCommitted>()) || take(event.as<GroupStateChanged>()) ||
                       take(event.as<MemberAssigned>()) || take(event.as<GroupMemberAdded>()) ||
                       take(event.as<GroupMemberRemoved>()) ||
-                      take(event.as<CommittedOffsetRemoved>()));
+                      take(event.as<CommittedOffsetRemoved>()) || take(event.as<OffsetPending>()));
 }
 
 /// Forgets the groups that a coordinator had in one partition of __consumer_offsets. After the
@@ -223,6 +223,13 @@ void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
         return;
     }
     check_epoch(fact, group);
+}
+
+/// Checks an offset in a transaction like any other commit (KIP-447).
+void GroupChecker::on(const OffsetPending& fact, Group& group) {
+    on(OffsetCommitted{fact.group, fact.partition, fact.offset, fact.member, fact.generation,
+                       fact.coordinator_epoch, fact.written_at},
+       group);
 }
 
 void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) {

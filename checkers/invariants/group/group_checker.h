@@ -32,7 +32,7 @@ public:
         OffsetsTopic::Events,
         EventOf<model::CoordinatorLoaded, model::OffsetCommitted, model::GroupStateChanged,
                 model::MemberAssigned, model::GroupMemberAdded, model::GroupMemberRemoved,
-                model::CommittedOffsetRemoved, model::TopicCreated>>;
+                model::CommittedOffsetRemoved, model::TopicCreated, model::OffsetPending>>;
 
     explicit GroupChecker(Violations& violations) : violations_(violations) {}
 
@@ -67,6 +67,7 @@ private:
     void on(const model::GroupMemberRemoved& fact, Group& group);
     void on(const model::MemberAssigned& fact, Group& group);
     void on(const model::OffsetCommitted& fact, Group& group);
+    void on(const model::OffsetPending& fact, Group& group);
     void on(const model::CommittedOffsetRemoved& fact, Group& group);
 
     void forget_groups(sim::ProcessId coordinator, std::string_view partition);

@@ -75,6 +75,8 @@ void ProducerChecker::on(const BatchAppended& fact, const ReplicaRef& replica_re
     Producer& producer = log.known.producers[*fact.producer_id];
     producer.history.add(step_of(fact));
     producer.appended_at = violations_.event();
+    producer.before_append =
+        fact.origin == AppendedBy::kReplication ? std::nullopt : producer.memory;
     remember(producer.memory, producer.history.last());
 }
 
@@ -83,6 +85,15 @@ void ProducerChecker::on(const TxnMarkerAppended& fact, const ReplicaRef& replic
     if (!log) return;
     Producer& producer = log->known.producers[fact.producer_id];
     if (!producer.history.mark(fact.base, fact.coordinator_epoch)) return;
+    const auto& before = producer.before_append;
+    if (before && (fact.producer_epoch < before->epoch ||
+                   fact.coordinator_epoch < before->coordinator_epoch.value_or(-1))) {
+        violations_.add(Invariant::kStaleMarkerRejected,
+                        about_replica(replica_ref.partition.label, replica_ref.broker),
+                        fmt::format("no older marker than {}", to_string(before)),
+                        fmt::format("one of producer {} with epoch {} and coordinator epoch {}",
+                                    fact.producer_id, fact.producer_epoch, fact.coordinator_epoch));
+    }
     remember(producer.memory, producer.history.last());
 }
 

@@ -55,6 +55,8 @@ private:
         /// The end offset of the producer's last batch at the time of the last compaction.
         std::int64_t cleaned_to = 0;
         sim::EventId appended_at{0};
+        /// The state before the last batch, if this log appended that batch as the leader.
+        std::optional<ProducerMemory> before_append = std::nullopt;
     };
     struct Known {
         std::map<std::int64_t, Producer> producers = {};

@@ -1,0 +1,66 @@
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+
+#include "checkers/invariants/guards/exchanges.h"
+#include "checkers/invariants/violation.h"
+#include "sim/network/facts.h"
+
+namespace assize::checkers {
+
+/// Checks by their effects that the simulated clients ignore stale responses.
+class ClientGuards {
+public:
+    using ConsumerEvents =
+        EventOf<model::RecordsConsumed, model::ConsumerPositionSet, model::PartitionAssigned,
+                model::MemberAssigned, model::GroupStateChanged>;
+    using ProducerEvents =
+        EventOf<model::MessageSent, model::MessageReceived, model::ProducerBatchSent,
+                model::PartitionChanged, sim::ConnectionOpened>;
+
+    ClientGuards(const Exchanges& exchanges, Violations& violations)
+        : exchanges_(exchanges), violations_(violations) {}
+
+    void on_consumer(const ConsumerEvents& event);
+    void on_producer(const ProducerEvents& event);
+
+private:
+    template <class Value>
+    using ByName = std::map<std::string, Value, std::less<>>;
+    struct Position {
+        std::optional<model::Offset> offset = std::nullopt;
+        sim::EventId set_at{0};
+    };
+    struct Leaders {
+        std::string topic_id;
+        bool is_recreated = false;
+        std::set<std::pair<std::int32_t, std::int32_t>> epochs = {};  // Leader and leader epoch.
+    };
+    struct Cache {
+        bool has_connected = false;  // Since its last Metadata response.
+        /// The lowest leader epoch that explains the batches that the client has sent so far.
+        ByName<std::pair<std::int32_t, sim::EventId>> epochs = {};
+    };
+
+    Position& check_move(const sim::Event& event, std::string_view partition,
+                         std::optional<model::Offset> from, std::string_view api);
+    void check_assignment(const model::PartitionAssigned& fact);
+    void check_leader(const model::ProducerBatchSent& fact, Cache& cache);
+
+    const Exchanges& exchanges_;
+    Violations& violations_;
+    std::map<Life, ByName<Position>> positions_;
+    /// The partitions that any coordinator has stored for a group, a member and a generation.
+    std::map<std::tuple<std::string, std::string, std::int32_t>, std::string> assignments_;
+    std::set<std::string, std::less<>> modern_groups_;
+    ByName<Leaders> leaders_;
+    std::map<Life, Cache> caches_;
+    std::set<sim::MessageId> metadata_with_errors_;
+};
+
+}  // namespace assize::checkers

@@ -30,8 +30,6 @@ namespace {
 
 /// Collects the epochs of one request. Requests that name their fields alike share a function.
 struct EpochCollector {
-    using enum EpochKind;
-
     std::vector<CarriedEpoch> found;
 
     template <class... Requests>
@@ -59,12 +57,13 @@ struct EpochCollector {
     template <class Request>
     void take(const Request& request) {
         if constexpr (requires { request.broker_epoch; }) {
-            add(kBroker, request.broker_id, request.broker_epoch);
+            add(EpochKind::kBroker, request.broker_id, request.broker_epoch);
         } else if constexpr (requires { request.producer_epoch; }) {
-            add(kProducer, request.producer_id, request.producer_epoch);
+            add(EpochKind::kProducer, request.producer_id, request.producer_epoch);
         } else if constexpr (requires { request.generation_id; }) {
-            add(kGeneration, request.group_id, request.generation_id);
-            add(kMember, request.member_id + " of " + request.group_id, request.generation_id);
+            add(EpochKind::kGeneration, request.group_id, request.generation_id);
+            add(EpochKind::kMember, request.member_id + " of " + request.group_id,
+                request.generation_id);
         }
         if constexpr (requires { request.topics.front().partitions; }) {
             for (const auto& topic : request.topics) {
@@ -74,45 +73,49 @@ struct EpochCollector {
     }
     void take(const wire::ConsumerGroupHeartbeatRequest& request) {
         if (request.member_epoch == 0) return;  // The member joins.
-        add(kMember, request.member_id + " of " + request.group_id, request.member_epoch);
+        add(EpochKind::kMember, request.member_id + " of " + request.group_id,
+            request.member_epoch);
     }
     void take(const wire::OffsetFetchRequest& request) {
         for (const auto& group : request.groups) {
-            add(kMember, group.member_id.value_or("") + " of " + group.group_id,
+            add(EpochKind::kMember, group.member_id.value_or("") + " of " + group.group_id,
                 group.member_epoch);
         }
     }
     void take(const wire::AddPartitionsToTxnRequest& request) {
         if (request.transactions.empty()) {
-            add(kProducer, request.v3_and_below_producer_id, request.v3_and_below_producer_epoch);
+            add(EpochKind::kProducer, request.v3_and_below_producer_id,
+                request.v3_and_below_producer_epoch);
         }
         // A verification is compared with the committed epoch, even while a change is written.
         for (const auto& each : request.transactions) {
-            if (!each.verify_only) add(kProducer, each.producer_id, each.producer_epoch);
+            if (!each.verify_only) add(EpochKind::kProducer, each.producer_id, each.producer_epoch);
         }
     }
 
     void take(const wire::ListOffsetsRequest::Topic& topic, const auto& entry) {
-        add(kLeader, topic.name, entry.partition_index, entry.current_leader_epoch);
+        add(EpochKind::kLeader, topic.name, entry.partition_index, entry.current_leader_epoch);
     }
     void take(const wire::OffsetForLeaderEpochRequest::Topic& topic, const auto& entry) {
-        add(kLeader, topic.topic, entry.partition, entry.current_leader_epoch);
+        add(EpochKind::kLeader, topic.topic, entry.partition, entry.current_leader_epoch);
     }
     void take(const wire::AlterPartitionRequest::Topic& topic, const auto& entry) {
-        add(kLeader, to_string(topic.topic_id), entry.partition_index, entry.leader_epoch);
-        add(kPartition, to_string(topic.topic_id), entry.partition_index, entry.partition_epoch);
+        add(EpochKind::kLeader, to_string(topic.topic_id), entry.partition_index,
+            entry.leader_epoch);
+        add(EpochKind::kPartition, to_string(topic.topic_id), entry.partition_index,
+            entry.partition_epoch);
         for (const auto& member : entry.new_isr_with_epochs) {
-            add(kIsrMember, member.broker_id, member.broker_epoch);
+            add(EpochKind::kIsrMember, member.broker_id, member.broker_epoch);
         }
     }
     void take(const wire::VoteRequest::Topic&, const auto& entry) {
-        add(kQuorum, "", entry.replica_epoch);
+        add(EpochKind::kQuorum, "", entry.replica_epoch);
     }
     void take(const wire::FetchSnapshotRequest::Topic&, const auto& entry) {
-        add(kQuorum, "", entry.current_leader_epoch);
+        add(EpochKind::kQuorum, "", entry.current_leader_epoch);
     }
     /// BeginQuorumEpoch and EndQuorumEpoch.
-    void take(const auto&, const auto& entry) { add(kQuorum, "", entry.leader_epoch); }
+    void take(const auto&, const auto& entry) { add(EpochKind::kQuorum, "", entry.leader_epoch); }
 };
 
 }  // namespace

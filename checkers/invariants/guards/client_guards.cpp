@@ -78,7 +78,7 @@ void ClientGuards::check_assignment(const PartitionAssigned& fact) {
 /// A client forgets its leader epochs when a topic has an error, and when it bootstraps again.
 /// The latter has no event, but it opens a connection and ends with a Metadata response.
 void ClientGuards::on_producer(const ProducerEvents& event) {
-    if (!event.emitter && !event.as<PartitionChanged>()) return;
+    if (has_real_clients_ || !event.emitter) return;
     if (const auto* sent = event.as<MessageSent>()) {
         if (sent->error && sent->api == "Metadata" && event.about.message)
             metadata_with_errors_.insert(*event.about.message);

@@ -26,6 +26,9 @@ public:
     ClientGuards(const Exchanges& exchanges, Violations& violations)
         : exchanges_(exchanges), violations_(violations) {}
 
+    /// Turns off the check of producers. The events of a real producer show when its batches
+    /// arrive, not when it chose their leader.
+    void allow_real_clients() { has_real_clients_ = true; }
     void on_consumer(const ConsumerEvents& event);
     void on_producer(const ProducerEvents& event);
 
@@ -54,6 +57,7 @@ private:
 
     const Exchanges& exchanges_;
     Violations& violations_;
+    bool has_real_clients_ = false;
     std::map<Life, ByName<Position>> positions_;
     /// The partitions that any coordinator has stored for a group, a member and a generation.
     std::map<std::tuple<std::string, std::string, std::int32_t>, std::string> assignments_;

@@ -9,6 +9,7 @@ assize_test(
   state/cluster/epoch_runs_test.cpp
   caveats/forgotten_records_test.cpp
   invariants/group/group_checker_test.cpp
+  invariants/guards/guards_test.cpp
   invariants/log/index_checker_test.cpp
   invariants/kraft/kraft_checker_test.cpp
   invariants/log/log_checker_test.cpp

@@ -16,8 +16,11 @@ void ReplicaGuards::on_event(const Events& event) {
     if (!event.emitter || (appended && appended->origin != AppendedBy::kReplication) ||
         (moved && moved->reason != HighWatermarkReason::kFollower))
         return;
+    if (event.as<ControlRequestHandled>() || event.as<LeaderAndIsrHandled>() ||
+        event.as<StopReplicaHandled>())
+        return on_control(event);
     const auto name = partition_of(event);
-    if (!name) return on_control(event);
+    if (!name) return;
     on_role(event, *name);
     const auto found = replicas_.find({life_of(event), *name});
     if (found == replicas_.end()) return;

@@ -67,6 +67,16 @@ protected:
     std::string_view protocol = "classic";
 };
 
+TEST_F(GroupCheckerTest, rejects_an_offset_in_a_transaction_only_from_an_old_generation) {
+    enter("", "Stable", 1);
+    add("ann");
+    rebalance(2);
+    told.tell(1, OffsetPending{"billing", "orders-0", 7, "ann", 2, 9, 0, 0, 0});
+    EXPECT_EQ(told.violated(), "");
+    told.tell(1, OffsetPending{"billing", "orders-0", 7, "ann", 1, 9, 0, 0, 1});
+    EXPECT_EQ(told.violated(), "only_current_members_commit");
+}
+
 // --- What it accepts.
 
 TEST_F(GroupCheckerTest, accepts_a_group_that_rebalances_and_commits) {

@@ -138,6 +138,7 @@ public:
 
     /// Returns a number that grows with each change of the metadata.
     std::uint64_t version() const { return version_; }
+    std::uint32_t rebootstraps() const { return connections_.rebootstraps(); }
     /// Notified when version() has grown.
     sim::Condition& changed() { return changed_; }
     /// Waits for the next response. Returns false past the deadline, or if the fiber is being

@@ -75,8 +75,8 @@ void ClientGuards::check_assignment(const PartitionAssigned& fact) {
                     fmt::format("{} takes {}", fact.member, fact.partition));
 }
 
-/// A client forgets its leader epochs when a topic has an error, and when it bootstraps again.
-/// The latter has no event, but it opens a connection and ends with a Metadata response.
+/// A client forgets its leader epochs when a topic has an error, and when it bootstraps again. A
+/// new connection may belong to a new producer in the same process, which knows no epochs yet.
 void ClientGuards::on_producer(const ProducerEvents& event) {
     if (has_real_clients_ || !event.emitter) return;
     if (const auto* sent = event.as<MessageSent>()) {
@@ -87,7 +87,7 @@ void ClientGuards::on_producer(const ProducerEvents& event) {
         Cache& cache = caches_[life_of(event)];
         const bool has_error =
             event.about.message && metadata_with_errors_.erase(*event.about.message) > 0;
-        if (has_error || cache.has_connected) cache = {};
+        if (has_error || cache.may_be_empty) cache = {cache.rebootstraps};
     } else if (const auto* changed = event.as<PartitionChanged>()) {
         Leaders& leaders =
             leaders_.try_emplace(label_in(*changed), Leaders{changed->topic_id}).first->second;
@@ -96,11 +96,12 @@ void ClientGuards::on_producer(const ProducerEvents& event) {
     } else if (const auto cache = caches_.find(life_of(event)); cache != caches_.end()) {
         if (const auto* batch = event.as<ProducerBatchSent>())
             return check_leader(*batch, cache->second);
-        cache->second.has_connected = true;
+        cache->second.may_be_empty = true;
     }
 }
 
 void ClientGuards::check_leader(const ProducerBatchSent& fact, Cache& cache) {
+    if (fact.rebootstraps != cache.rebootstraps) cache = {fact.rebootstraps, true};
     const auto leaders = leaders_.find(fact.partition);
     if (leaders == leaders_.end() || leaders->second.is_recreated) return;
     auto& [epoch, since] =

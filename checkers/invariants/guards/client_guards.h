@@ -45,7 +45,8 @@ private:
         std::set<std::pair<std::int32_t, std::int32_t>> epochs = {};  // Leader and leader epoch.
     };
     struct Cache {
-        bool has_connected = false;  // Since its last Metadata response.
+        std::uint32_t rebootstraps = 0;
+        bool may_be_empty = false;  // Until the next Metadata response.
         /// The lowest leader epoch that explains the batches that the client has sent so far.
         ByName<std::pair<std::int32_t, sim::EventId>> epochs = {};
     };

@@ -57,8 +57,7 @@ void ReplicaGuards::on_role(const Events& event, sim::NameId name) {
         const Replica next{std::string(trace_.name(name)), broker, epoch, event.id};
         Replica& replica = replicas_.try_emplace({life_of(event), name}, next).first->second;
         // A partition that is assigned again may belong to a new topic, whose epochs start again.
-        if (replica.is_stopped) replica = next;
-        if (std::exchange(replica.leader_epoch, epoch) != epoch) replica.since = event.id;
+        if (replica.is_stopped || replica.leader_epoch != epoch) replica = next;
         return replica;
     };
     if (const auto* leads = event.as<BecameLeader>()) {

@@ -120,7 +120,8 @@ void NodeSender::emit_sending(sim::Fiber& fiber, const Batches& batches) const {
                                .records = static_cast<std::int32_t>(batch->record_count()),
                                .crc = batch->checksum(),
                                .attempt = batch->attempts() + 1,
-                               .acks = static_cast<std::int8_t>(config_.acks)};
+                               .acks = static_cast<std::int8_t>(config_.acks),
+                               .rebootstraps = metadata_.rebootstraps()};
         if (const auto& stamp = batch->stamp()) {
             fact.producer_id = stamp->id.value();
             fact.producer_epoch = stamp->epoch.value();

@@ -109,8 +109,10 @@ protected:
     void set_position(std::optional<Offset> from, std::int64_t to, PositionReason reason) {
         told.tell(1, ConsumerPositionSet{"orders-0", from, Offset(to), reason});
     }
-    void send_batch(std::int32_t broker) {
-        told.tell(1, ProducerBatchSent{"orders-0", 1, BrokerId(broker), 1, 0, 1, 1});
+    void send_batch(std::int32_t broker, std::uint32_t rebootstraps = 0) {
+        ProducerBatchSent fact{"orders-0", 1, BrokerId(broker), 1, 0, 1, 1};
+        fact.rebootstraps = rebootstraps;
+        told.tell(1, fact);
     }
 
     Told told;
@@ -332,9 +334,12 @@ TEST_F(GuardsTest, a_producer_returns_to_an_old_leader_only_after_it_has_lost_it
     hear("Metadata", "UNKNOWN_TOPIC_OR_PARTITION");
     send_batch(2);
     send_batch(3);
+    send_batch(2, 1);
+    call("Metadata");
+    send_batch(3, 1);
     EXPECT_EQ(broken(), "");
     call("Metadata");
-    send_batch(2);
+    send_batch(2, 1);
     EXPECT_EQ(broken(), "producer_keeps_newer_leader");
 }
 

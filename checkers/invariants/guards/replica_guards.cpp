@@ -125,7 +125,9 @@ void ReplicaGuards::check_fetch(Invariant invariant, const Replica& leader, sim:
 void ReplicaGuards::violate(Invariant invariant, const Replica& replica, std::string expected,
                             std::string observed) {
     violations_.add(invariant, about_replica(replica.label, BrokerId(replica.broker)),
-                    std::move(expected), std::move(observed), {replica.since, replica.proposed_at});
+                    std::move(expected), std::move(observed), {replica.proposed_at},
+                    {{replica.since,
+                      "the epoch begins here: earlier fetches, proposals and states are stale"}});
 }
 
 }  // namespace assize::checkers

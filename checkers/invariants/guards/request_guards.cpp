@@ -16,12 +16,15 @@ namespace {
 struct GuardRow {
     Invariant invariant;
     std::string_view words;
+    std::string_view cause = "the node enters a later epoch";
 };
 
 /// Indexed by EpochKind.
 constexpr auto kGuardRows = std::to_array<GuardRow>({
-    {Invariant::kStaleBrokerEpochRejected, "the epoch of broker "},
-    {Invariant::kStaleBrokerEpochRejected, "the epoch of the ISR member "},
+    {Invariant::kStaleBrokerEpochRejected, "the epoch of broker ",
+     "the broker has registered again"},
+    {Invariant::kStaleBrokerEpochRejected, "the epoch of the ISR member ",
+     "the broker has restarted"},
     {Invariant::kStaleLeaderEpochRejected, "the leader epoch of "},
     {Invariant::kStaleLeaderEpochRejected, "the partition epoch of "},
     {Invariant::kStaleQuorumEpochRejected, "the epoch of the quorum"},
@@ -66,8 +69,11 @@ void RequestGuards::on_message(const EventOf<MessageSent, MessageReceived>& even
     violations_.add(row.invariant, {std::string(trace_.name(event.emitter->process))},
                     fmt::format("an error, because {}{} is {}", row.words,
                                 std::get<std::string>(stale.key), known->epoch),
-                    fmt::format("{} succeeded with {}", sent.api, stale.epoch),
-                    {known->said_at, stale.received_at});
+                    fmt::format("{} succeeded with {}", sent.api, stale.epoch), {},
+                    {{known->said_at, std::string(row.cause)},
+                     {stale.received_at,
+                      fmt::format("a request of epoch {} arrives, and is accepted in epoch {}",
+                                  stale.epoch, known->epoch)}});
 }
 
 RequestGuards::Known& RequestGuards::learn(const sim::Event& event, EpochKind kind, std::string of,

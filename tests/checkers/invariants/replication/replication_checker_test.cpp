@@ -52,7 +52,7 @@ protected:
         told.tell(leader, IsrCommitted{.broker = BrokerId(leader),
                                        .topic_id = Told::kTopicId,
                                        .leader_epoch = LeaderEpoch(1),
-                                       .partition_epoch = PartitionEpoch(2),
+                                       .partition_epoch = PartitionEpoch(4),
                                        .isr = ids(isr),
                                        .source = IsrSource::kAlterPartition});
     }

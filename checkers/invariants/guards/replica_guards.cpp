@@ -26,7 +26,9 @@ void ReplicaGuards::on_event(const Events& event) {
     if (found == replicas_.end()) return;
     Replica& replica = found->second;
     const auto* committed = event.as<IsrCommitted>();
-    if (appended || moved || event.as<TruncationDecided>()) {
+    // A truncation to the follower's own high watermark need not come from a response.
+    const auto* cut = event.as<TruncationDecided>();
+    if (appended || moved || (cut && cut->cause != "unknown_epoch")) {
         check_response(event, replica,
                        appended ? "an append"
                        : moved  ? "a new high watermark"

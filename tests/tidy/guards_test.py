@@ -45,7 +45,8 @@ def guard_fields() -> set[tuple[str, str]]:
 
 
 def problems(rows: list[dict[str, str]], fields: set[tuple[str, str]]) -> list[str]:
-    known = set(re.findall(r"^\| `(\w+)` \| [A-Z]\d+ \|", text_of("docs/kafka/invariants.md"), re.M))
+    page = text_of("docs/kafka/invariants.md")
+    known = set(re.findall(r"^\| `(\w+)` \| [A-Z]\d+ \|", page, re.M))
     listed = [(row["message"], row["field"]) for row in rows]
     found = [f"{' '.join(field)} has no row" for field in sorted(fields - set(listed))]
     for row, field in zip(rows, listed):

@@ -22,6 +22,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kHighWatermarkWaitsForFollower, &kIgnoredSync, &kInternalTopicNeedsMoreBrokers,
     &kInventedAnswer,
     &kLateAttemptAfterLostWrite, &kLateBrokerRegistration, &kLateEndTxn, &kLateJoinHeartbeat,
+    &kLateMarkerEndsNextTransaction,
     &kLateOffsetCommit, &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight,
     &kLogInTwoDirectories, &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy,
     &kMarkersSkippedAtFailover, &kMoreThanFiveBatches, &kOffsetFetchBelowHighWatermark,

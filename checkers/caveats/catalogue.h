@@ -17,7 +17,7 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kFailedLogDirectory, kFailedSendWrittenLate, kFirstBatchOvertaken,
     kHeartbeatIntervalAboveSessionTimeout, kHighWatermarkWaitsForFollower, kIgnoredSync,
     kInternalTopicNeedsMoreBrokers, kInventedAnswer, kLateAttemptAfterLostWrite,
-    kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat, kLateOffsetCommit,
+    kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat, kLateMarkerEndsNextTransaction, kLateOffsetCommit,
     kLateWriteJoinsNextTransaction, kLeadershipReturnsInFlight, kLogInTwoDirectories,
     kLogStartInsideBatch, kLogStartMovesBack, kMarkerCompactedBeforeCopy, kMarkersSkippedAtFailover,
     kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark, kOffsetOfDeletedTopic, kOffsetsRemoved,

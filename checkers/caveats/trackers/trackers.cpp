@@ -11,7 +11,10 @@ void Trackers::add_to(Router& router) {
     router.add(client_failures);
     router.add(metadata_answers);
     router.add(unread_markers);
-    if (run.setup().transaction_version < 2) router.add(transaction_requests);
+    if (run.setup().transaction_version < 2) {
+        router.add(transaction_requests);
+        router.add(late_markers);
+    }
     if (run.setup().has_zookeeper()) {
         router.add(uncached_partitions);
         router.add(recreated_replicas);

@@ -5,6 +5,7 @@
 #include "checkers/caveats/trackers/damaged_messages.h"
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
+#include "checkers/caveats/trackers/late_markers.h"
 #include "checkers/caveats/trackers/metadata_answers.h"
 #include "checkers/caveats/trackers/node_failures.h"
 #include "checkers/caveats/trackers/recreated_replicas.h"
@@ -40,6 +41,7 @@ struct Trackers {
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};
     TransactionRequests transaction_requests = {};
+    LateMarkers late_markers{run.trace()};
     UncachedPartitions uncached_partitions{run};
     RecreatedReplicas recreated_replicas{run};
     BlockedRegistrations blocked_registrations = {};

@@ -260,6 +260,7 @@ const std::vector<Pairing> kPairings{
     {"late-broker-registration", kAfter, {kSkip}},
     {"late-end-txn", kAfter, {kDirtyRead, kRepeat}},
     {"late-join-heartbeat", kAfter, {kTwoOwners}},
+    {"late-marker-ends-next-transaction", kAfter, {kDirtyRead, kRepeat}},
     {"late-offset-commit", kAfter, {kRepeat}},
     {"late-write-joins-next-transaction", kAfter, {kDirtyRead, kRepeat}},
     {"leadership-returns-in-flight", kAfter, {kSkip}},

@@ -1,0 +1,53 @@
+#include "checkers/caveats/trackers/late_markers.h"
+
+#include <algorithm>
+#include <iterator>
+
+#include "checkers/core/field.h"
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void LateMarkers::on_event(const Events& event) {
+    if (const auto* batch = event.as<model::BatchAppended>()) {
+        is_copy_ = batch->origin == model::AppendedBy::kReplication;
+    } else if (const auto* marker = event.as<model::TxnMarkerAppended>()) {
+        if (!is_copy_) on(*marker, event);
+    } else if (const auto* sent = event.as<model::TransactionMarkersSent>()) {
+        on(*sent, event.id);
+    } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
+        if (!changed->to.starts_with("Complete")) return;
+        std::vector<Marker>& markers = unserved_[changed->producer_id];
+        std::erase_if(markers, [](const Marker& each) { return each.retried.value() == 0; });
+        for (Marker& each : markers) {
+            if (each.completed.value() == 0) each.completed = event.id;
+        }
+    }
+}
+
+void LateMarkers::on(const model::TransactionMarkersSent& fact, sim::EventId event) {
+    std::vector<Marker>& markers = unserved_[fact.producer_id];
+    for (const std::string& partition : names_in(fact.partitions)) {
+        for (Marker& each : markers) {
+            if (each.retried.value() == 0 && each.partition == partition) each.retried = event;
+        }
+        markers.push_back({std::string(fact.transactional_id), partition, fact.broker,
+                           fact.producer_epoch, fact.commit, event});
+    }
+}
+
+void LateMarkers::on(const model::TxnMarkerAppended& fact, const sim::Event& event) {
+    const auto partition = partition_of(event);
+    if (!partition) return;
+    std::vector<Marker>& markers = unserved_[fact.producer_id];
+    const auto asked = std::find_if(markers.rbegin(), markers.rend(), [&](const Marker& each) {
+        return each.broker == fact.broker && each.producer_epoch == fact.producer_epoch &&
+               each.commit == fact.commit && each.partition == trace_.name(*partition);
+    });
+    if (asked == markers.rend()) return;
+    asked->appended = event.id;
+    if (asked->completed.value() != 0) late_.push_back(*asked);
+    markers.erase(std::next(asked).base());
+}
+
+}  // namespace assize::checkers

@@ -15,6 +15,20 @@ namespace {
 /// running time. A send with so many copies is clearly duplicated anyway.
 constexpr int kMaxPlaces = 32;
 
+/// Returns the offsets after which the final read continued at another leader.
+std::set<std::int64_t> offsets_before_new_leader(const ReadSpan* read, const Logs::Partition& log) {
+    std::set<std::int64_t> offsets;
+    for (const Leadership& each : log.leaderships()) {
+        if (!read || each.event < read->assigned || read->final_read < each.event) continue;
+        std::int64_t last = kNoOffset;
+        for (const Delivery& delivery : read->deliveries) {
+            if (delivery.event < each.event) last = delivery.offset;
+        }
+        offsets.insert(last);
+    }
+    return offsets;
+}
+
 }  // namespace
 
 std::string_view to_string(SendFate fate) {
@@ -256,6 +270,7 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
         if (is_committed && key_of(row) != kNoNumber) last[key_of(row)] = offset;
     });
     const std::int64_t cleaned_end = logs_.at(partition).cleaned_end;
+    const std::set<std::int64_t> switches = offsets_before_new_leader(log, logs_.at(partition));
     rows.for_each([&](std::int64_t offset, OffsetRow row) {
         if (is_behind(offset)) return;
         const auto later = last.find(key_of(row));
@@ -269,6 +284,9 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
         }
         const bool has_value = !sends_.tombstones().contains(row.send) && !is_aborted(row);
         if (row.fate == OffsetFate::kRead && has_value) with_value.insert(key_of(row));
+        // Each replica compacts its own log. A value from one leader therefore does not prove that
+        // the next leader has kept the value and removed only its tombstone.
+        if (switches.contains(offset)) with_value.clear();
     });
 }
 

@@ -132,7 +132,7 @@ void Broker::serve(sim::Fiber& fiber, const BrokerListener& listener) {
     const config::BrokerConfig& config = context_.setup.config;
     const RequestDispatch<BrokerServices> dispatch(context_.requests, services_, context_.cpu);
     const auto image = [this]() -> auto& {
-        return context_.controllers.image();
+        return context_.security_image ? context_.security_image() : context_.controllers.image();
     };
     rpc::Server server(
         {.port = listener.port,

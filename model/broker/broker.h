@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -36,6 +37,8 @@ struct BrokerContext {
     const rpc::ApiVersionTable& offered;
     ZkServices* zookeeper = nullptr;             // Null in KRaft.
     const NodeAuthorizer* authorizer = nullptr;  // Null if none is configured.
+    /// Returns the metadata with the node's SCRAM credentials. Null for the broker's own cache.
+    std::function<const metadata::MetadataImage&()> security_image = nullptr;
 };
 
 /// The parts of a broker that are the same with KRaft and with ZooKeeper, for one incarnation:

@@ -185,7 +185,8 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
 
 void Node::run_broker(sim::Fiber& fiber, log::LogManager& logs) {
     KraftControlPlane controllers(*quorum_, feed_, setup_);
-    KraftMembership broker(fiber, setup_, logs, cpu_, controllers, authorizer_.get());
+    KraftMembership broker(fiber, setup_, logs, cpu_, controllers, authorizer_.get(),
+                           [this]() -> const metadata::MetadataImage& { return image(); });
     sim::TaskGroup tasks(fiber);
     tasks.spawn([this](sim::Fiber& task) { drive_feed(task); });
     tasks.spawn([&](sim::Fiber& task) {

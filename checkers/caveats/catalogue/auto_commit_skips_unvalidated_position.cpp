@@ -7,10 +7,26 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns the first Fetch response after the last record of the read span that told the consumer
+/// to look for another leader.
+std::optional<sim::EventId> redirection_at_end(const Observation& seen,
+                                               const state::ReadSpan& read_span) {
+    const auto& all = seen.trackers().client_failures.redirections;
+    const auto host =
+        seen.processes().find(seen.ledger().read_spans().reader_name(read_span.reader)).host;
+    const auto own = host ? all.find(*host) : all.end();
+    if (own == all.end()) return std::nullopt;
+    const auto next = std::ranges::upper_bound(own->second, read_span.deliveries.back().event);
+    if (next == own->second.end() || *next > read_span.over) return std::nullopt;
+    return *next;
+}
+
 /// After a leader change, a consumer must validate its position (KIP-320). Returns the event at
 /// which the consumer may have started to wait for the validation of its last position in the read
 /// span. Normally this event is the validation request. The consumer may also have failed to reach
-/// the new leader, and so sent no request. The event is then the election of that leader.
+/// the new leader, and so sent no request. The event is then the election of that leader. If the
+/// election came before the assignment, the consumer must have read from the old leader, and the
+/// event is the response with which that broker sent it away.
 std::optional<sim::EventId> validation_at_end(const Observation& seen,
                                               const state::ReadSpan& read_span) {
     const state::Ledger& ledger = seen.ledger();
@@ -25,9 +41,9 @@ std::optional<sim::EventId> validation_at_end(const Observation& seen,
         epoch_of(ledger, location_of(ledger, last.send, read_span.partition, last.offset).written);
     if (!epoch) return std::nullopt;
     for (const Leadership& each : ledger.logs().at(read_span.partition).leaderships()) {
-        if (each.epoch.value() > *epoch && read_span.assigned < each.event &&
-            each.event < read_span.over)
-            return each.event;
+        if (each.epoch.value() <= *epoch || read_span.over < each.event) continue;
+        if (read_span.assigned < each.event) return each.event;
+        if (const auto redirected = redirection_at_end(seen, read_span)) return redirected;
     }
     return std::nullopt;
 }

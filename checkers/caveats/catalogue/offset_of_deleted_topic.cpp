@@ -35,15 +35,36 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
             std::ranges::any_of(ledger.read_spans().all(), goes_on));
 }
 
-/// Returns a cause if the topic of partition `number` was deleted and created again, and a member
-/// of `group` used `position` from the old topic in the new topic. Returns std::nullopt if the
-/// coordinator merely kept the committed offset through the last deletion. Pass kNoNumber as
+/// Returns true if the group had committed `position` before the event `deleted`, and a coordinator
+/// loaded the group between that event and `used`. A broker removes offsets only once, when it
+/// learns of the deletion, and only for the groups that it coordinates at that moment. A
+/// coordinator that stays in place has no such excuse.
+/// Source: GroupCoordinatorService.handleTopicsDeletion.
+bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t number,
+                     std::int64_t position, sim::EventId deleted, sim::EventId used) {
+    if (group == state::kNoNumber) return false;
+    const auto* commit = seen.ledger().commits().find(group, number).in_force_at(used);
+    return commit && commit->offset == position && commit->written < deleted &&
+           seen.trackers().coordinator_loads.has_loaded(
+               seen.run().offsets_partition_of(seen.ledger().group_name(group)), deleted, used);
+}
+
+/// Returns a cause if the topic of partition `number` was deleted and created again, and `group`
+/// used `position` from the old topic in the new topic, at the event `used`. Pass kNoNumber as
 /// `group` to match any group.
-std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint32_t group,
-                                         std::uint32_t number, std::int64_t position) {
+std::optional<Cause> position_in_deleted(const Observation& seen, std::uint32_t group,
+                                         std::uint32_t number, std::int64_t position,
+                                         sim::EventId used) {
+    const state::Ledger& ledger = seen.ledger();
     const auto& logs = ledger.logs().partitions();
     if (number >= logs.size() || logs[number].before == state::kNoNumber) return std::nullopt;
     const auto* last = logs[logs[number].before].topic_deletion();
+    if (last && is_loaded_after(seen, group, number, position, last->event, used)) {
+        return Cause{last->event,
+                     fmt::format("the topic was deleted while the group's coordinator changed, so "
+                                 "the group kept offset {} from the old {}",
+                                 position, ledger.partition_name(number))};
+    }
     for (const state::ReadSpan& span : ledger.read_spans().all()) {
         if ((group != state::kNoNumber && span.group != group) || span.partition >= number ||
             ledger.partition_name(span.partition) != ledger.partition_name(number))
@@ -69,8 +90,10 @@ std::optional<Cause> position_in_deleted(const state::Ledger& ledger, std::uint3
 /// offset. A recreated partition can have a lower leader epoch than the record from the old topic.
 /// The consumer then treats the partition's metadata as stale, and fetches nothing.
 /// Source: Metadata.updateLatestMetadata.
-void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std::int64_t position) {
+void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span,
+                            const state::ReadSpan::Turn& turn) {
     const state::Ledger& ledger = seen.ledger();
+    const std::int64_t position = turn.position;
     const std::string& name = ledger.partition_name(span.partition);
     const auto& latest = ledger.logs().at(span.partition).history->latest;
     const auto has_later_epoch = [&](const state::WrittenBatch& batch) {
@@ -78,7 +101,7 @@ void add_wait_for_old_epoch(Observation& seen, const state::ReadSpan& span, std:
                position <= batch.end() && (!latest || batch.leader_epoch > latest->epoch.value()) &&
                ledger.partition_name(batch.partition) == name;
     };
-    const auto cause = position_in_deleted(ledger, span.group, span.partition, position);
+    const auto cause = position_in_deleted(seen, span.group, span.partition, position, turn.event);
     if (!cause || std::ranges::none_of(ledger.logs().written(), has_later_epoch)) return;
     seen.add({Anomaly::kConsumerBehind},
              {.partition = name, .client = ledger.read_spans().reader_name(span.reader)}, *cause);
@@ -90,7 +113,7 @@ void add_waits_for_old_epoch(Observation& seen) {
         if (seen.ledger().logs().at(span.partition).before == state::kNoNumber) continue;
         for (const state::ReadSpan::Turn& turn : span.turns) {
             if (turn.reason == kCommitted || turn.reason == kSeek)
-                add_wait_for_old_epoch(seen, span, turn.position);
+                add_wait_for_old_epoch(seen, span, turn);
         }
     }
 }
@@ -113,9 +136,9 @@ void observe_offset_of_deleted_topic(Observation& seen) {
     for (const Incident* each : seen.incidents()) {
         const std::int64_t position =
             each->other || !each->request ? each->began_at : each->request->offset;
-        auto cause = position_in_deleted(ledger, each->group, each->partition, position);
+        auto cause = position_in_deleted(seen, each->group, each->partition, position, each->began);
         if (const auto first = position_before_truncation(*each); first && !cause)
-            cause = position_in_deleted(ledger, each->group, each->partition, *first);
+            cause = position_in_deleted(seen, each->group, each->partition, *first, each->began);
         if (cause) seen.add(*each, *cause);
     }
     for (const Regress& each : seen.regressions()) {
@@ -124,7 +147,8 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         const auto& logs = ledger.logs().partitions();
         for (std::uint32_t number = ledger.find_partition(ledger.partition_name(each.partition));
              number < logs.size(); number = logs[number].before) {
-            const auto cause = position_in_deleted(ledger, each.group, number, each.before->offset);
+            const auto cause = position_in_deleted(seen, each.group, number, each.before->offset,
+                                                   each.after->written);
             if (cause) seen.add(each, *cause);
         }
     }
@@ -137,10 +161,12 @@ const Caveat kOffsetOfDeletedTopic{
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
              .summary = "A topic is deleted and created again, and a member keeps using or commits "
-                        "a position from the old topic. The group then skips or repeats records, "
-                        "or waits for a leader epoch that only the old topic had",
+                        "a position from the old topic. The old committed offset also remains if "
+                        "the group's coordinator changes during the deletion. The group then skips "
+                        "or repeats records, or waits for a leader epoch that only the old topic "
+                        "had",
              .reference = "SubscriptionState and OffsetCommitKey name a partition by topic name, "
-                          "not by topic id",
+                          "not by topic id; GroupCoordinatorService.handleTopicsDeletion",
              .versions = "trunk of October 2024",
              .workaround = "stop the consumers before a topic is deleted",
              .scenario = "offset_of_deleted_topic"},

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/losses.h"
 #include "checkers/caveats/matching/positions.h"
@@ -28,11 +30,25 @@ bool is_commit_lost(const Observation& seen, std::uint32_t group,
                             commit.written_at, commit.coordinator_epoch);
 }
 
+/// Returns true if the consumer has got neither a record nor a position from the topic that
+/// replaced the deleted topic of `span`, and lookups in the new topic still find no record.
+bool awaits_reset_in_new_topic(const Observation& seen, const state::ReadSpan& span) {
+    const std::string& name = seen.ledger().partition_name(span.partition);
+    const auto is_later = [&](const state::ReadSpan& each) {
+        return each.reader == span.reader && each.partition > span.partition &&
+               seen.ledger().partition_name(each.partition) == name;
+    };
+    return seen.trackers().client_failures.without_recent_record.contains(name) &&
+           std::ranges::none_of(seen.ledger().read_spans().all(), is_later);
+}
+
 /// Returns true if the consumer needs an offset reset at the end of the run. Either its position is
-/// below the log start offset, or it has no position and its group has no committed offset.
+/// below the log start offset or in a deleted topic, or it has no position and its group has no
+/// committed offset.
 bool awaits_reset(const Observation& seen, const state::ReadSpan& span) {
     const auto& logs = seen.ledger().logs().partitions();
-    if (span.partition >= logs.size() || logs[span.partition].topic_deletion()) return false;
+    if (span.partition >= logs.size()) return false;
+    if (logs[span.partition].topic_deletion()) return awaits_reset_in_new_topic(seen, span);
     std::int64_t next = span.turns.empty() ? span.from : span.turns.back().position;
     if (span.deliveries.size() > (span.turns.empty() ? 0 : span.turns.back().index))
         next = span.deliveries.back().offset + 1;

@@ -56,6 +56,20 @@ Cause cause_of(const Loss& loss, const Observation& seen) {
     return cause;
 }
 
+/// Returns the last event of a leader epoch that is known to precede the write of its lost records.
+/// If a leader loses records and leads in the same epoch again, its new batches replace the lost
+/// ones in `logs`, so the time of their write is no longer known.
+sim::EventId last_before_loss(const Loss& loss, const PartitionShadow& logs,
+                              model::LeaderEpoch epoch) {
+    const auto first = std::ranges::find(logs.leaderships, epoch, &Leadership::epoch);
+    sim::EventId last = first == logs.leaderships.end() ? loss.elected_at : first->event;
+    for (const BatchMark& batch : logs.epochs.at(epoch).batches) {
+        if (batch.end().value() > loss.begin || batch.written_at > loss.elected_at) break;
+        last = batch.written_at;
+    }
+    return last;
+}
+
 /// Adds the consequences of one loss.
 class LossConsequences {
 public:
@@ -70,6 +84,11 @@ public:
                 last_event_ = std::max(last_event_, batch.written_at);
                 end_ = std::max(end_, batch.end().value());
             }
+            const bool is_led_again = written.forked_from && epoch.value() < loss.leader_epoch &&
+                                      !written.batches.empty() &&
+                                      written.batches.back().written_at > loss.elected_at;
+            if (is_led_again)
+                first_write_ = std::min(first_write_, last_before_loss(loss, *logs, epoch));
         }
     }
 

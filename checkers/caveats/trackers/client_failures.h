@@ -17,9 +17,9 @@ namespace assize::checkers {
 /// recover from other errors.
 class ClientFailures {
 public:
-    using Events =
-        EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed, model::CallFailed,
-                model::ConsumerRebalanceBegan, model::FollowerReadServed, model::MessageSent>;
+    using Events = EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed, model::CallFailed,
+                           model::ConsumerRebalanceBegan, model::FollowerReadServed,
+                           model::MessageSent, model::TimestampLookedUp>;
 
     /// Requires: `run` outlives this object.
     explicit ClientFailures(const RunState& run) : run_(run) {}
@@ -41,6 +41,10 @@ public:
     std::map<std::string, std::vector<sim::EventId>> rebalances;
     /// The requests with which consumers validate their positions (KIP-320), by consumer.
     std::map<std::string, std::vector<sim::EventId>> validations;
+    /// The Fetch responses that told a host that the partition has another leader.
+    std::map<sim::HostId, std::vector<sim::EventId>> redirections;
+    /// The partitions in which a lookup by timestamp found no record after healing.
+    std::set<std::string> without_recent_record;
     /// The end offset of the records that a follower served after healing, by partition and broker.
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> served_by_followers;
 

@@ -11,6 +11,7 @@ void Trackers::add_to(Router& router) {
     router.add(client_failures);
     router.add(metadata_answers);
     router.add(unread_markers);
+    router.add(coordinator_loads);
     if (run.setup().transaction_version < 2) {
         router.add(transaction_requests);
         router.add(late_markers);

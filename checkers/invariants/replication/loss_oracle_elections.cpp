@@ -135,13 +135,15 @@ void LossOracle::on_in_force(PartitionShadow& partition, PartitionState state) {
                                ? trackers_->why_tainted_may_join(partition, state.leader_epoch)
                                : std::nullopt;
         if (cause) note_overlooked(partition, joining, *cause);
-        // Stop tracking unnoticed losses (`overlooked`) for brokers that have left the ISR. The
-        // broker that was elected last is an exception, because it may still start to lead.
-        const bool may_lead_late = !state.leader && ghost.last_elected != ghost.latest_leader;
-        std::erase_if(ghost.overlooked, [&](const auto& each) {
-            return !state.isr.contains(each.first) &&
-                   !(may_lead_late && each.first == ghost.last_elected);
-        });
+        // Stop tracking unnoticed losses (`overlooked`) for brokers that have left the ISR, but
+        // only when the last election has taken effect. Until then, a broker that won any earlier
+        // election may still start to lead.
+        const bool may_lead_late =
+            !partition.latest || partition.latest->epoch.value() < ghost.in_force->leader_epoch;
+        if (!may_lead_late) {
+            std::erase_if(ghost.overlooked,
+                          [&](const auto& each) { return !state.isr.contains(each.first); });
+        }
     }
     ghost.elr.on_change({.replicas = state.replicas,
                          .isr = state.isr,

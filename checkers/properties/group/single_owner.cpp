@@ -20,14 +20,12 @@ void SingleOwner::on_event(const Events& event) {
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
         Group& group = groups_[std::string(removed->group)];
         group.ever_removed.emplace(removed->member);
-        if (group.former_coordinators.contains(process_of(event))) return;
-        group.removed.emplace(removed->member);
+        group.removed_by(process_of(event)).emplace(removed->member);
     } else if (const auto* loaded = event.as<model::CoordinatorLoaded>()) {
         on(*loaded, event);
     } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
         Group& group = groups_[std::string(added->group)];
-        if (group.former_coordinators.contains(process_of(event))) return;
-        group.removed.erase(std::string(added->member));
+        group.removed_by(process_of(event)).erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
         groups_[std::string(changed->group)].is_classic = changed->protocol != "consumer";
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
@@ -132,8 +130,12 @@ void SingleOwner::note_coordinator(Group& group, std::string process, std::int32
         group.coordinator_epoch = epoch;
         std::swap(group.coordinator, process);
     }
-    group.former_coordinators.insert(std::move(process));
-    group.former_coordinators.erase(group.coordinator);
+    group.former_coordinators.try_emplace(std::move(process));
+    // A broker that is elected again before it learns that it was replaced does not load the log.
+    // It keeps its state, in which the members that it removed in the meantime are gone.
+    // Source: Kafka, CoordinatorRuntime.scheduleLoadOperation.
+    if (auto returned = group.former_coordinators.extract(group.coordinator))
+        group.removed.merge(returned.mapped());
 }
 
 void SingleOwner::on_process_died(const sim::Event& event) {

@@ -61,13 +61,20 @@ private:
         std::int32_t coordinator_epoch = -1;
         /// The process that coordinates the group in `coordinator_epoch`.
         std::string coordinator = {};
-        /// The processes that were coordinators earlier. We ignore their changes to the group.
-        std::set<std::string> former_coordinators = {};
+        /// The processes that were coordinators earlier, each with the members that it has removed
+        /// since then. These removals count only if the process becomes the coordinator again.
+        std::map<std::string, std::set<std::string, std::less<>>> former_coordinators = {};
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // The ids of the removed members.
         std::set<std::string, std::less<>> ever_removed = {};
         /// The most recent assignment for each pair of partition and consumer.
         std::map<std::pair<std::string, std::string>, sim::EventId> assignments = {};
+
+        /// Returns the set in which the removals of a process are recorded.
+        std::set<std::string, std::less<>>& removed_by(const std::string& process) {
+            const auto former = former_coordinators.find(process);
+            return former == former_coordinators.end() ? removed : former->second;
+        }
     };
     struct Case {
         std::string group;

@@ -19,7 +19,7 @@ constexpr sim::Duration kControlledShutdownMax = sim::Duration::seconds(300);
 
 KraftMembership::KraftMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogManager& logs,
                                  Cpu& cpu, BrokerControlPlane& controllers,
-                                 NodeAuthorizer* authorizer)
+                                 NodeAuthorizer* authorizer, NodeAuthorizer::Image security_image)
     : setup_(setup),
       logs_(logs),
       controllers_(controllers),
@@ -34,7 +34,8 @@ KraftMembership::KraftMembership(sim::Fiber& owner, const NodeSetup& setup, log:
                       .membership = *this,
                       .requests = broker_requests(),
                       .offered = offered_versions(setup.config),
-                      .authorizer = authorizer}) {}
+                      .authorizer = authorizer,
+                      .security_image = std::move(security_image)}) {}
 
 LifecycleOptions KraftMembership::lifecycle_options() const {
     const config::BrokerConfig& config = setup_.config;

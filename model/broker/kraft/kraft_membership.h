@@ -21,8 +21,11 @@ class KraftMembership final : public Membership, public metadata::MetadataPublis
 public:
     /// Requires: the arguments outlive this object; the directories of `logs` are open; `owner`
     /// runs when this object is destroyed, and the metadata feed does not.
+    /// `security_image` must be the source of the authorizer's ACLs, because Kafka publishes ACLs
+    /// and credentials together. On a node with a controller, the broker's cache can be older.
     KraftMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogManager& logs, Cpu& cpu,
-                    BrokerControlPlane& controllers, NodeAuthorizer* authorizer);
+                    BrokerControlPlane& controllers, NodeAuthorizer* authorizer,
+                    NodeAuthorizer::Image security_image);
 
     void run(sim::Fiber& fiber) override;
     void begin_controlled_shutdown() override;

@@ -125,6 +125,53 @@ TEST(GroupCaveats, only_a_reset_by_duration_may_find_no_position) {
     EXPECT_EQ(wait_at_offset_1(false, 2), "");
 }
 
+/// consumer-1 has read three records of a topic that is then created again.
+std::string wait_in_new_topic(std::optional<std::int64_t> found, bool gets_position) {
+    RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing, true, false);
+    for (ConsumerSetup& consumer : setup.consumers) consumer.resets_by_duration = true;
+    GroupScript script(std::move(setup));
+    script.write(3);
+    script.take("consumer-1", 0);
+    script.work("consumer-1", 0, 3);
+    script.recreate_topic();
+    script.tell("reader-1", model::PhaseBegan{.phase = model::Phase::kHealing}, {});
+    model::TimestampLookedUp lookup{};
+    lookup.broker = 1;
+    lookup.found = found;
+    script.tell_log(1, lookup);
+    if (gets_position) script.move_to("consumer-1", 0);
+    return script.caveats(Anomaly::kConsumerBehind,
+                          {.partition = "orders-0", .client = "consumer-1"});
+}
+
+TEST(GroupCaveats, a_reset_by_duration_may_find_no_position_in_a_recreated_topic) {
+    EXPECT_EQ(wait_in_new_topic(std::nullopt, false), "reset-to-latest");
+    EXPECT_EQ(wait_in_new_topic(0, false), "");
+    EXPECT_EQ(wait_in_new_topic(std::nullopt, true), "");
+}
+
+/// The group has committed offset 3 when its topic is created again. Its next commit is lower.
+std::string commits_after_kept_offset(bool is_loaded_after_deletion) {
+    GroupScript script;
+    const auto load = [&] {
+        script.tell("broker-1", model::CoordinatorLoaded{"__consumer_offsets-0", 0, 1, 1, 1}, {});
+    };
+    script.elect_uncleanly_in("__consumer_offsets-0");  // It tells where the group is stored.
+    script.write(3);
+    script.write_offset(3, 1, 1);
+    if (!is_loaded_after_deletion) load();
+    script.recreate_topic();
+    if (is_loaded_after_deletion) load();
+    script.write_offset(1, 1, 1);
+    script.end(0);
+    return script.status(Property::kCommitMonotonic);
+}
+
+TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic) {
+    EXPECT_THAT(commits_after_kept_offset(true), testing::HasSubstr("offset-of-deleted-topic"));
+    EXPECT_EQ(commits_after_kept_offset(false), "violated*");
+}
+
 TEST(GroupCaveats, a_reset_by_duration_is_due_only_if_the_committed_offset_is_lost) {
     const auto wait_after_commit_in = [](std::int32_t coordinator_epoch) {
         RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing, true, false);
@@ -195,6 +242,39 @@ TEST(GroupCaveats, an_automatic_commit_leaves_out_only_a_position_that_awaits_it
               "violated auto-commit-skips-unvalidated-position");
     EXPECT_EQ(handover_after_validation(CommitTime::kAutomatic, 1), "violated*");
     EXPECT_EQ(handover_after_validation(CommitTime::kAfterProcessing, 2), "violated*");
+}
+
+/// Broker 2 is elected before consumer-1 gets the partition. The consumer reads from broker 1,
+/// whose next response has that error, and gives the partition back without a commit.
+std::string handover_after_fetch_error(std::string_view error) {
+    GroupScript script(CommitTime::kAutomatic);
+    script.create_partition(0);
+    script.apply_metadata();
+    script.lead(1, 0, 0);
+    script.write(2);
+    for (std::int64_t n = 0; n < 2; ++n) script.copy(2, static_cast<std::uint64_t>(n + 1), n);
+    script.lead(2, 1, 2);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.tell("broker-1",
+                model::MessageSent{.api = "Fetch",
+                                   .side = model::MessageSide::kResponse,
+                                   .peer = sim::HostId(0),
+                                   .correlation_id = 1,
+                                   .bytes = 50,
+                                   .error = error},
+                {});
+    script.give_back("consumer-1");
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 2);
+    script.end(2);
+    return script.status(Property::kOrderlyHandover);
+}
+
+TEST(GroupCaveats, a_position_awaits_its_validation_after_a_replaced_leader_has_refused_a_fetch) {
+    EXPECT_EQ(handover_after_fetch_error("FENCED_LEADER_EPOCH"),
+              "violated auto-commit-skips-unvalidated-position");
+    EXPECT_EQ(handover_after_fetch_error("REQUEST_TIMED_OUT"), "violated*");
 }
 
 }  // namespace

@@ -54,6 +54,47 @@ TEST(TransactionCaveats, only_a_late_end_txn_that_decided_it_explains_a_torn_tra
         << "the coordinator has to refuse an old epoch";
 }
 
+/// The coordinator sends the marker of the first transaction that many times before it completes
+/// the transaction. A second commit marker follows the first record of the next transaction, which
+/// is aborted.
+std::string atomicity_after_second_marker(int requests, bool is_sent_afterwards,
+                                          std::int64_t second_epoch = 1) {
+    TransactionScript script(with_transaction_version(1));
+    const auto send = [&] {
+        script.tell(
+            "broker-2",
+            model::TransactionMarkersSent{"id of producer-1", 1000, 1, 0, true, "orders-0", 1}, {});
+    };
+    const auto append = [&](std::int64_t offset) {
+        script.control(1, offset);
+        script.tell_log(1, model::TxnMarkerAppended{1, "orders-id", offset, 1000, 1, 0, true});
+        script.high_watermark(1, offset + 1);
+    };
+    script.begin(1);
+    script.put(0, 0);
+    script.end(true);
+    for (int i = 0; i < requests; ++i) send();
+    append(1);
+    script.state({"PrepareCommit", "CompleteCommit"});
+    script.begin(2, second_epoch);
+    script.put(1, 2);
+    if (is_sent_afterwards) send();
+    append(3);
+    script.put(2, 4);
+    script.end(false);
+    script.marker(5, false);
+    return script.status(Property::kAtomicity);
+}
+
+TEST(TransactionCaveats, only_a_marker_that_its_retry_has_overtaken_may_end_the_next_transaction) {
+    EXPECT_EQ(atomicity_after_second_marker(2, false),
+              "violated* late-marker-ends-next-transaction");
+    EXPECT_EQ(atomicity_after_second_marker(1, false), "violated*") << "nobody has asked for it";
+    EXPECT_EQ(atomicity_after_second_marker(2, true), "violated*") << "it was sent too late";
+    EXPECT_EQ(atomicity_after_second_marker(2, false, 2), "violated*")
+        << "the leader has to refuse an old epoch";
+}
+
 /// The record of an aborted transaction is committed with the next one.
 std::string atomicity_after_write(std::int32_t version, bool is_late) {
     TransactionScript script(with_transaction_version(version));

@@ -90,6 +90,32 @@ TEST_F(CaveatsWithZooKeeper, a_broker_whose_restart_is_unnoticed_may_lead_after_
     EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
 }
 
+TEST_F(CaveatsWithZooKeeper, a_broker_whose_restart_is_unnoticed_may_lead_after_a_later_election) {
+    trial.lose_from(2, 0);
+    change_controller();
+    znodes.decide(2, 1, {2, 3});
+    znodes.decide(-1, 2, {3});
+    znodes.decide(3, 3, {3});
+    trial.lead(2, 1, {2, 3});
+    EXPECT_EQ(trial.caveats_of_loss(0, 0), "restart-unnoticed");
+    EXPECT_EQ(trial.about(Property::kLeaderCompleteness).status, Status::kHeld);
+}
+
+TEST_F(CaveatsWithZooKeeper, a_loss_in_a_reused_epoch_explains_results_from_before_the_restart) {
+    const sim::EventId before = trial.write(1);
+    trial.write(2);
+    const sim::EventId lost = trial.write(3);
+    trial.lose_from(1, 3);
+    change_controller();
+    trial.lead(1, 0);
+    trial.append(1, 3, 0);
+    const auto caveats_at = [&](sim::EventId at) {
+        return trial.caveats(Anomaly::kWrongResult, {.partition = "orders-0"}, at);
+    };
+    EXPECT_EQ(caveats_at(lost), "restart-unnoticed");
+    EXPECT_EQ(caveats_at(before), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, an_unnoticed_restart_does_not_explain_an_election_outside_the_isr) {
     trial.lose_from(2, 0);
     change_controller();

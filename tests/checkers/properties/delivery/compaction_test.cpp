@@ -101,6 +101,32 @@ TEST(Compaction, may_not_take_a_tombstone_and_leave_the_value_before_it) {
     EXPECT_EQ(script.status(Property::kAckedSurvives), "violated*");
 }
 
+/// The final read gets the value and misses its tombstone. Broker 3 becomes the leader either
+/// before the read has got the value, or afterwards.
+std::int64_t lost_after_election_in_final_read(bool is_after_value) {
+    Script script(with_short_delete_retention());
+    script.create_partition(0);
+    script.apply_metadata();
+    script.lead(1, 0, 0);
+    script.whole(0, 0, {.key = "a"});
+    script.whole(1, 1, {.key = "a", .is_tombstone = true});
+    script.whole(2, 2, {.key = "b"});
+    for (std::int64_t n = 0; n < 3; ++n) script.copy(3, static_cast<std::uint64_t>(n + 1), n);
+    script.compact_follower(2);
+    script.assign("reader-1", 0);
+    if (!is_after_value) script.lead(3, 1, 3);
+    script.read("reader-1", {{0, 0}});
+    if (is_after_value) script.lead(3, 1, 3);
+    script.read("reader-1", {{2, 2}});
+    script.final_read_ended(0, 3);
+    return script.verdict(Property::kAckedSurvives).cases;
+}
+
+TEST(Compaction, may_have_taken_a_tombstone_whose_value_the_final_read_got_from_another_leader) {
+    EXPECT_EQ(lost_after_election_in_final_read(true), 0);
+    EXPECT_EQ(lost_after_election_in_final_read(false), 1);
+}
+
 /// Broker 3 has the value, and copies the record after the tombstone when broker 2 has compacted
 /// its log. Returns true if that explains why the final read finds the value.
 bool is_explained_by_late_copy(RunConfig setup, bool is_elected) {

@@ -146,7 +146,7 @@ class Hints(Commands):
         first, groups, _ = names()
         self.assertEqual((first[0], len(first)), ("leader_crash", 5))
         self.assertCountEqual(groups, files)
-        self.assertEqual(names("-v")[2:-1], [files[group] for group in groups])
+        self.assertEqual(names("-v")[2:-1], [files[group] for group in groups if files[group]])
         self.assertEqual(names("storage")[:-1], [files["storage"]])
         self.assertIn("did you mean storage?",
                       self.assize("list", "scenarios", "storag", code=USAGE))

@@ -4,8 +4,6 @@
 #include <optional>
 
 #include "checkers/caveats/catalogue.h"
-#include "checkers/caveats/matching/stalls.h"
-#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
@@ -132,32 +130,9 @@ std::optional<std::int64_t> position_before_truncation(const Incident& incident)
     return (turn - 1)->position;
 }
 
-/// Finds groups in which a member is still trying to commit an offset of a partition that no longer
-/// exists. commitSync() retries after UNKNOWN_TOPIC_OR_PARTITION until it times out. An application
-/// that then repeats the call never polls again.
-/// Source: ConsumerCoordinator.OffsetCommitResponseHandler.
-void add_endless_commits(Observation& seen) {
-    const state::Ledger& ledger = seen.ledger();
-    ledger.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
-                                  const state::Commits::OfPartition& commits) {
-        const std::string& name = ledger.partition_name(partition);
-        const auto deleted = seen.run().partition_history().last_deletion_named(topic_of(name));
-        if (!deleted || seen.losses().in_force(name) || commits.requests.empty()) return;
-        const state::CommitRequest& last = commits.requests.back();
-        if (last.ended != state::kNoEvent || last.transaction != state::kNoNumber ||
-            !seen.run().is_too_late_to_check(last.began))
-            return;
-        add_stuck_group(
-            seen, ledger.group_name(group),
-            {*deleted, fmt::format("{} keeps trying to commit an offset of {}, which was deleted",
-                                   ledger.read_spans().reader_name(last.reader), name)});
-    });
-}
-
 void observe_offset_of_deleted_topic(Observation& seen) {
     const state::Ledger& ledger = seen.ledger();
     if (seen.wants({Anomaly::kConsumerBehind})) add_waits_for_old_epoch(seen);
-    if (seen.wants(kStuckGroup)) add_endless_commits(seen);
     for (const Incident* each : seen.incidents()) {
         const std::int64_t position =
             each->other || !each->request ? each->began_at : each->request->offset;
@@ -189,13 +164,13 @@ const Caveat kOffsetOfDeletedTopic{
                         "a position from the old topic. The old committed offset also remains if "
                         "the group's coordinator changes during the deletion. The group then skips "
                         "or repeats records, or waits for a leader epoch that only the old topic "
-                        "had. If the partition no longer exists, commitSync() never succeeds",
+                        "had",
              .reference = "SubscriptionState and OffsetCommitKey name a partition by topic name, "
                           "not by topic id; GroupCoordinatorService.handleTopicsDeletion",
              .versions = "trunk of October 2024",
              .workaround = "stop the consumers before a topic is deleted",
              .scenario = "offset_of_deleted_topic"},
-    .explains = kProcessing | kStuckGroup | Anomalies{Anomaly::kCommitRegression},
+    .explains = kProcessing | Anomalies{Anomaly::kCommitRegression, Anomaly::kConsumerBehind},
     .observe = observe_offset_of_deleted_topic};
 
 }  // namespace assize::checkers

@@ -172,22 +172,6 @@ TEST(GroupCaveats, only_a_new_coordinator_may_keep_the_offset_of_a_deleted_topic
     EXPECT_EQ(commits_after_kept_offset(false), "violated*");
 }
 
-TEST(GroupCaveats, only_a_commit_for_a_deleted_partition_may_block_a_member_for_ever) {
-    const auto caveats_after = [](bool is_deleted, bool has_ended) {
-        GroupScript script;
-        script.write(3);
-        script.take("consumer-1", 0, PositionReason::kReset);
-        if (is_deleted) script.tell_log(1, model::TopicDeleted{1, 1, 9, "orders", "orders-id"});
-        script.tell("reader-1", model::PhaseBegan{.phase = model::Phase::kFinalCheck}, {});
-        const std::int64_t commit = script.begin_commit("consumer-1", 3);
-        if (has_ended) script.end_commit("consumer-1", commit, 3, model::CommitOutcome::kFail);
-        return script.caveats(Anomaly::kUnstableGroup, {.group = "billing"});
-    };
-    EXPECT_EQ(caveats_after(true, false), "offset-of-deleted-topic");
-    EXPECT_EQ(caveats_after(true, true), "");
-    EXPECT_EQ(caveats_after(false, false), "");
-}
-
 TEST(GroupCaveats, a_reset_by_duration_is_due_only_if_the_committed_offset_is_lost) {
     const auto wait_after_commit_in = [](std::int32_t coordinator_epoch) {
         RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing, true, false);

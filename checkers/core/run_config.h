@@ -143,6 +143,10 @@ struct NodeTimeouts {
     sim::Duration transaction_check_interval;
     /// The drift of the slower of the node's two clocks, in parts per billion. Never positive.
     std::int64_t slowest_drift_ppb = 0;
+    /// The times for which the node must keep state that is not used.
+    sim::Duration producer_id_expiration = sim::Duration::zero();
+    sim::Duration transactional_id_expiration = sim::Duration::zero();
+    sim::Duration offsets_retention = sim::Duration::zero();
 
     bool operator==(const NodeTimeouts&) const = default;
 };
@@ -193,6 +197,9 @@ struct ClusterSetup {
     sim::Duration transaction_max_timeout = sim::Duration::seconds(900);
     sim::Duration offsets_retention = sim::Duration::seconds(604'800);
     sim::Duration zookeeper_tick = sim::Duration::seconds(2);  // tickTime
+    /// False if unclean.leader.election.enable is off in the defaults of every node. The internal
+    /// topics use these defaults.
+    bool may_elect_uncleanly = true;
 
     /// Returns true if a broker's session expires before the broker sends its next heartbeat.
     bool has_too_rare_heartbeats() const { return heartbeat_interval >= session_timeout; }

@@ -139,6 +139,8 @@ constexpr auto kRows = std::to_array<InvariantRow>({
      "a producer id and its epoch belong to one producer"},
     {kAtMostFiveInFlight, "P9", Property::kProducerSequence, kReplicaInvariant,
      "an idempotent producer has at most five batches of a partition in flight to one broker"},
+    {kNoEarlyExpiry, "P11", Property::kTimeoutsEnforced, kRoleInvariant,
+     "no producer id, committed offset or transactional id expires before its time"},
     {kValidTransactionStates, "T1", Property::kTransactionProtocol, kTransactionInvariant,
      "a transaction changes its state as the protocol says"},
     {kOneCoordinatorPerEpoch, "T2", Property::kTransactionProtocol, kTransactionInvariant,

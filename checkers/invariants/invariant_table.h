@@ -37,7 +37,7 @@ enum class Invariant : std::uint8_t {
     kMemberEpochsIncrease, kStableOffsetFetchWaits, kUsedOffsetsNeverExpire, kLoadedOffsetsMatchLog,
     kSilentMemberRemoved,
     // Producers.
-    kUniqueProducerEpoch, kAtMostFiveInFlight,
+    kUniqueProducerEpoch, kAtMostFiveInFlight, kNoEarlyExpiry,
     // Transactions.
     kValidTransactionStates, kOneCoordinatorPerEpoch, kUniqueProducerId, kMarkersFollowDecision,
     kMarkersAgree, kValidLastStableOffset, kProducerEpochsIncrease, kOpenTransactionIsKnown,

@@ -55,6 +55,7 @@ void WhiteBox::set_trackers(CauseTrackers& trackers) {
 
 void WhiteBox::set_config(const RunConfig& setup) {
     open_transactions_.set_config(setup, trace_);
+    expiries_.set_config(setup);
     min_isr_.set_config(setup);
     timeouts_.set_config(setup);
 }
@@ -87,6 +88,9 @@ void WhiteBox::add_checkers() {
     router_.add<&OpenTransactionChecker::on_position>(open_transactions_);
     router_.add(transactions_);
     router_.add(sessions_);
+    router_.add<&EarlyExpiryChecker::on_use>(expiries_);
+    router_.add<&EarlyExpiryChecker::on_reset>(expiries_);
+    router_.add<&EarlyExpiryChecker::on_setting>(expiries_);
     router_.add(directories_);
     router_.add(min_isr_);
     router_.add<&TimeoutChecker::on_world>(timeouts_);

@@ -21,6 +21,7 @@
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "checkers/invariants/replication/min_isr_checker.h"
 #include "checkers/invariants/replication/replication_checker.h"
+#include "checkers/invariants/timeouts/early_expiry_checker.h"
 #include "checkers/invariants/timeouts/timeout_checker.h"
 #include "checkers/invariants/transaction/open_transaction_checker.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
@@ -144,6 +145,7 @@ private:
     SessionChecker sessions_;
     DirectoryChecker directories_;
     MinIsrChecker min_isr_{shadows_, violations_};
+    EarlyExpiryChecker expiries_{trace_, shadows_, processes_, violations_};
     TimeoutChecker timeouts_;
     Router router_;
 };

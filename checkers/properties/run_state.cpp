@@ -144,10 +144,13 @@ bool RunState::has_running_member(std::string_view group) const {
 
 bool RunState::may_elect_uncleanly(std::string_view partition) const {
     const std::string_view topic = topic_of(partition);
-    if (!setup_.topic(topic) ||
-        is_on_anywhere(setup_, topic, &TopicSetup::unclean_leader_election)) {
+    const bool is_internal = topic == "__consumer_offsets" || topic == "__transaction_state";
+    if (is_on_anywhere(setup_, topic, &TopicSetup::unclean_leader_election)) return true;
+    // The settings of other unknown topics are unknown, and without the events of the nodes so are
+    // later changes.
+    if (!setup_.topic(topic) &&
+        (!is_internal || !setup_.sees_nodes || setup_.cluster.may_elect_uncleanly))
         return true;
-    }
     return unclean_topics_.contains(topic) || unclean_topics_.contains("");
 }
 

@@ -154,7 +154,9 @@ Scenario as_scenario(const Plan& plan) {
                    .heal = {.what = all ? HealingScenario::What::kEverything
                                         : HealingScenario::What::kCore,
                             .core = plan.phases.healing.core},
-                   .within = plan.phases.healing.within},
+                   .within = plan.phases.healing.within,
+                   .heal_all_if_needed =
+                       plan.phases.healing.heal_all_if_needed ? std::optional(true) : std::nullopt},
         .faults = plan.faults,
         .expect = plan.expect,
         .expected_caveats = plan.expected_caveats,

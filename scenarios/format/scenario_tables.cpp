@@ -249,6 +249,9 @@ Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>) {
             "or \"random core\": just enough for the promises, drawn by the seed"),
         field<&P::within, DurationCodec<1'000'000>>(
             "within", "the maximum time until the cluster has recovered; default: 120s"),
+        field<&P::heal_all_if_needed, FlagCodec>(
+            "heal_all_if_needed",
+            "start all nodes if no healed broker may lead a partition; default: false"),
     };
 }
 

@@ -154,7 +154,8 @@ std::vector<FaultPlan> faults_of(const Scenario& scenario, const sim::Random& ra
 
 HealingPlan healing_of(const Scenario& scenario, const sim::Random& random) {
     using What = HealingScenario::What;
-    HealingPlan healing{.within = scenario.phases.within};
+    HealingPlan healing{.within = scenario.phases.within,
+                        .heal_all_if_needed = scenario.phases.heal_all_if_needed.value_or(false)};
     if (scenario.phases.heal.what == What::kEverything) return healing;
     healing.what = HealingPlan::What::kCore;
     healing.core = scenario.phases.heal.core;

@@ -305,6 +305,8 @@ struct HealingPlan {
     What what = What::kEverything;
     std::vector<Target> core = {};  // The nodes to heal if `what` is kCore.
     sim::Duration within = sim::Duration::seconds(120);
+    /// If true, all nodes are started once a partition has no candidate for leader in the core.
+    bool heal_all_if_needed = false;
     bool operator==(const HealingPlan&) const = default;
 };
 

@@ -179,6 +179,7 @@ struct PhaseScenario {
     sim::Duration faults = PhasePlan{}.faults;
     HealingScenario heal = {};
     sim::Duration within = HealingPlan{}.within;
+    std::optional<bool> heal_all_if_needed = std::nullopt;
 
     bool operator==(const PhaseScenario&) const = default;
 };

@@ -361,6 +361,11 @@ bool Run::heal() {
     operator_->remove_quotas();
     const RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
+        if (plan_.phases.healing.heal_all_if_needed && living_.size() < world_->nodes().size() &&
+            recovery_check.lacks_candidate()) {
+            living_ = {world_->nodes().begin(), world_->nodes().end()};
+            faults_->heal(living_);
+        }
         faults_->tend(living_);
         return recovery_check.is_whole();
     });

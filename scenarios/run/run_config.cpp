@@ -125,7 +125,8 @@ checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) 
             .rebalances_leaders = broker.auto_leader_rebalance_enable,
             .imbalance_check_interval = broker.leader_imbalance_check_interval,
             .transaction_max_timeout = broker.transaction_max_timeout,
-            .offsets_retention = broker.offsets_retention};
+            .offsets_retention = broker.offsets_retention,
+            .may_elect_uncleanly = broker.unclean_leader_election_enable};
 }
 
 checkers::CommitTime commit_time(Commits commits) {
@@ -253,7 +254,10 @@ std::optional<checkers::NodeTimeouts> timeouts_of(const model::NodeConfig& node,
         .broker_session_timeout = session_timeout(broker),
         .consumer_session_timeout = broker.group_consumer_session_timeout,
         .transaction_check_interval = broker.transaction_abort_timed_out_interval,
-        .slowest_drift_ppb = slowest.parts_per_billion()};
+        .slowest_drift_ppb = slowest.parts_per_billion(),
+        .producer_id_expiration = broker.producer_id_expiration,
+        .transactional_id_expiration = broker.transactional_id_expiration,
+        .offsets_retention = broker.offsets_retention};
 }
 
 checkers::NodeSetup node_setup(const model::NodeConfig& node) {
@@ -389,6 +393,7 @@ checkers::RunConfig run_config(const Plan& plan) {
         setup.nodes.push_back(node_setup(node));
         const auto own = node.settings.empty() ? broker : broker_config(plan, node.settings);
         setup.nodes.back().timeouts = timeouts_of(node, own);
+        setup.cluster.may_elect_uncleanly |= own.unclean_leader_election_enable;
         if (!node.settings.empty()) setup.nodes.back().topics = topic_setups(plan, own);
     }
     return setup;

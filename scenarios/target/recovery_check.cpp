@@ -56,8 +56,8 @@ bool has_dead_successor(const World& world) {
 
 }  // namespace
 
-RecoveryCheck::RecoveryCheck(const World& world, std::set<std::string> living)
-    : world_(world), living_(std::move(living)) {}
+RecoveryCheck::RecoveryCheck(const World& world, const std::set<std::string>& living)
+    : world_(world), living_(living) {}
 
 bool RecoveryCheck::must_be_alive(model::BrokerId broker) const {
     return living_.contains(world_.name_of(broker));
@@ -95,6 +95,15 @@ bool RecoveryCheck::is_whole() const {
     const auto lacking = std::ranges::find_if(all, has_lack);
     if (lacking != all.end()) last_lack_ = *lacking;
     return lacking == all.end();
+}
+
+bool RecoveryCheck::lacks_candidate() const {
+    const auto lives = [&](model::BrokerId broker) { return must_be_alive(broker); };
+    return std::ranges::any_of(all_partitions(world_), [&](const auto& partition) {
+        const auto* state = world_.registration(partition);
+        return state && !state->leader && std::ranges::none_of(state->isr, lives) &&
+               std::ranges::none_of(state->elr, lives);
+    });
 }
 
 bool RecoveryCheck::is_all_readable() const {

@@ -19,8 +19,8 @@ namespace assize::scenarios {
 class RecoveryCheck {
 public:
     /// `living` names the nodes that must be running.
-    /// Requires: `world` must outlive this object.
-    RecoveryCheck(const World& world, std::set<std::string> living);
+    /// Requires: The arguments must outlive this object.
+    RecoveryCheck(const World& world, const std::set<std::string>& living);
 
     /// Returns true if the cluster has recovered. That means that a controller is active, all
     /// brokers in `living` are running, and all their partitions have a leader and are in sync. A
@@ -32,6 +32,8 @@ public:
     /// nodes.
     /// Requires: is_whole() is true.
     bool is_all_readable() const;
+    /// Returns true if a partition has no leader, and no broker in `living` may be elected.
+    bool lacks_candidate() const;
     /// Returns an event that describes what has not recovered yet.
     model::HealingEnded result() const;
 
@@ -56,7 +58,7 @@ private:
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 
     const World& world_;
-    const std::set<std::string> living_;
+    const std::set<std::string>& living_;
     /// The partition that had not recovered at the last call of is_whole(). The next call checks
     /// this partition first, before it builds the list of all partitions.
     mutable std::optional<model::TopicPartition> last_lack_;

@@ -18,6 +18,7 @@ assize_test(
   state/cluster/removed_offsets_test.cpp
   invariants/replication/replication_checker_test.cpp
   invariants/log/retention_checker_test.cpp
+  invariants/timeouts/early_expiry_checker_test.cpp
   invariants/timeouts/timeout_checker_test.cpp
   invariants/transaction/transaction_checker_test.cpp
   DEPENDS

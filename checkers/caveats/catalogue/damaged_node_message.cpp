@@ -1,14 +1,70 @@
+#include <algorithm>
+#include <array>
+
 #include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/losses.h"
+#include "checkers/caveats/matching/stalls.h"
+#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
 namespace {
 
+/// The requests with which a follower copies the log of a leader.
+constexpr auto kApisOfFollowers =
+    std::to_array<std::string_view>({"Fetch", "ListOffsets", "OffsetForLeaderEpoch"});
+/// The requests to a controller that concern only the broker that sends them.
+constexpr auto kApisOfOneBroker = std::to_array<std::string_view>(
+    {"AlterPartition", "ApiVersions", "AssignReplicasToDirs", "BrokerHeartbeat",
+     "BrokerRegistration", "Fetch", "FetchSnapshot", "SaslAuthenticate", "SaslHandshake"});
+
+/// Adds the consequences for the partitions that have had a replica on at least `least` of the two
+/// nodes, and for the groups and transactional ids that these partitions store.
+void add_shared_partitions(Observation& seen, const DamagedMessages::Message& message,
+                           std::int64_t least, const Cause& cause) {
+    const auto is_involved = [&](const auto& replica) {
+        const std::string name = seen.setup().node_name(replica.first.value());
+        return name == message.sender || name == message.receiver;
+    };
+    const auto add_partition = [&](const std::string& partition) {
+        const PartitionShadow* logs = seen.losses().logs_of(partition);
+        if (!logs || std::ranges::count_if(logs->replicas, is_involved) < least) return false;
+        seen.add(Anomalies::all(), {.partition = partition}, cause);
+        add_loss_without_leader(seen, partition, 0, Loss::Cause::kUndetectedDivergence, cause);
+        add_unwritable(seen, partition, cause);
+        return true;
+    };
+    for (const std::string& partition : seen.run().partitions()) add_partition(partition);
+    for (const std::string& group : seen.groups()) {
+        if (add_partition(seen.run().offsets_partition_of(group)))
+            seen.add(Anomalies::all(), {.group = group}, cause);
+    }
+    for (const auto& [id, partitions] : seen.run().white_box().transactions().partitions_by_id()) {
+        if (add_partition(seen.run().state_partition_of(id)))
+            seen.add(Anomalies::all(), {.transactional_id = id}, cause);
+    }
+}
+
 /// Record batches have a checksum, but nodes accept high watermarks, offsets and epochs unchecked.
 void observe_damaged_node_message(Observation& seen) {
+    const std::vector<std::string> voters = seen.run().voters();
     for (const DamagedMessages::Message& each : seen.trackers().damaged_messages.all()) {
         if (!seen.setup().is_node(each.sender) || !seen.setup().is_node(each.receiver)) continue;
-        return seen.add(Anomalies::all(), {}, {each.received_at, to_string(each)});
+        const Cause cause{each.received_at, to_string(each)};
+        if (!each.is_for_broker) {
+            // Any other message to a controller or to ZooKeeper can change the metadata of the
+            // whole cluster.
+            const std::string& client = each.side == "request" ? each.sender : each.receiver;
+            if (std::ranges::count(voters, client) > 0 ||
+                std::ranges::count(kApisOfOneBroker, each.api) == 0)
+                return seen.add(Anomalies::all(), {}, cause);
+            seen.add(Anomalies::all(), {.partition = std::string(kMetadataLabel)}, cause);
+        }
+        const bool replicates =
+            each.is_for_broker && std::ranges::count(kApisOfFollowers, each.api) > 0;
+        add_shared_partitions(seen, each, replicates ? 2 : 1, cause);
+        for (const std::string& node : {each.sender, each.receiver})
+            seen.add(Anomalies::all(), {.node = node}, cause);
     }
 }
 

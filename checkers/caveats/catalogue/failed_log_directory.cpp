@@ -27,6 +27,8 @@ void observe_failed_log_directory(Observation& seen) {
         const auto directory =
             node.failed_directory ? node.failed_directory : node.last_failed_directory;
         if (!directory || !seen.processes().is_running(name)) continue;
+        // A broker that gives up a healthy directory has a bug.
+        if (!seen.processes().find(name).had_disk_fault) continue;
         const Cause cause = seen.after_healing(fmt::format(
             "{} continues without its log directory {}, which failed", name, *directory));
         if (node.failed_directory) {

@@ -7,6 +7,7 @@
 #include <algorithm>
 
 #include "checkers/caveats/catalogue.h"
+#include "checkers/caveats/matching/positions.h"
 #include "checkers/caveats/matching/stalls.h"
 #include "checkers/caveats/matching/transactions.h"
 #include "checkers/core/field.h"
@@ -105,13 +106,6 @@ void add_pretended_write(Observation& seen, const InventedError& answer) {
             add_uses_of_send(seen, {batch.producer, number}, cause);
         });
     });
-}
-
-/// Returns the position that the consumer had before the position change `span.turns[turn]`.
-std::int64_t position_before(const state::ReadSpan& span, std::size_t turn) {
-    const std::size_t deliveries = span.turns[turn].index;
-    if (turn > 0 && span.turns[turn - 1].index == deliveries) return span.turns[turn - 1].position;
-    return deliveries > 0 ? span.deliveries[deliveries - 1].offset + 1 : span.from;
 }
 
 /// Handles an injected error that made a consumer reset a valid position. The error explains the

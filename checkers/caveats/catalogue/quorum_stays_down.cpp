@@ -12,9 +12,14 @@ namespace {
 void observe_quorum_stays_down(Observation& seen) {
     if (seen.run().has_quorum()) return;
     const std::vector<std::string> voters = seen.run().voters();
+    // A voter that has failed by itself does not count, unless its disk gave it a reason.
     const auto is_down = [&](const std::string& name) {
-        return !seen.processes().is_running(name);
+        const ProcessHistory::Process& process = seen.processes().find(name);
+        const bool has_failed = process.is_dead() && !process.failure.empty() &&
+                                process.deaths.back().how == sim::Death::kReturned;
+        return !seen.processes().is_running(name) && (!has_failed || process.had_disk_fault);
     };
+    if (std::ranges::count_if(voters, is_down) * 2 < std::ssize(voters)) return;
     const Cause cause = seen.after_healing(
         fmt::format("the {} have no majority, because {} of {} are down",
                     seen.setup().has_zookeeper() ? "ZooKeeper servers" : "controllers",

@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/losses.h"
 #include "checkers/caveats/matching/positions.h"
@@ -6,12 +8,43 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns false if the consumer reset a position that was valid on every broker that it can have
+/// asked. Such a reset is a bug, or the effect of a message that a fault has changed.
+bool may_have_needed_reset(const Observation& seen, const state::ReadSpan& span,
+                           sim::EventId reset) {
+    const state::Ledger& ledger = seen.ledger();
+    const auto turn = std::ranges::find(span.turns, reset, &state::ReadSpan::Turn::event);
+    if (!seen.setup().sees_nodes || turn == span.turns.end()) return true;
+    const std::int64_t position =
+        position_before(span, static_cast<std::size_t>(turn - span.turns.begin()));
+    const state::Logs::Partition& log = ledger.logs().at(span.partition);
+    const state::Logs::Deletion* deletion = log.deletion_of(position);
+    const auto reaches_position = [&](const state::WrittenBatch& batch) {
+        return batch.partition == span.partition && batch.written < reset &&
+               position <= batch.end();
+    };
+    const auto is_of_partition = [&](const Loss& loss) {
+        return loss.partition == ledger.partition_name(span.partition);
+    };
+    // A follower in the consumer's rack may lag, or may have deleted more than the leader.
+    const std::string& rack =
+        seen.setup().consumer(ledger.read_spans().reader_name(span.reader))->rack;
+    return position == state::kNoOffset || (deletion && deletion->event < reset) ||
+           log.before != state::kNoNumber || log.topic_deletion() ||
+           std::ranges::none_of(ledger.logs().written(), reaches_position) ||
+           std::ranges::any_of(seen.losses().losses(), is_of_partition) ||
+           (!rack.empty() && std::ranges::count(seen.setup().nodes, rack, &NodeSetup::rack) > 0) ||
+           stale_answer_before(seen, {&span, reset});
+}
+
 void add_resets_of_consumers(Observation& seen, const std::string& text) {
     const state::Ledger& ledger = seen.ledger();
     for (const state::ReadSpan& read_span : ledger.read_spans().all()) {
         if (!resets_to_latest(seen, &read_span)) continue;
         for (const state::ReadSpan::Turn& turn : read_span.turns) {
-            if (turn.reason != model::PositionReason::kReset) continue;
+            if (turn.reason != model::PositionReason::kReset ||
+                !may_have_needed_reset(seen, read_span, turn.event))
+                continue;
             seen.add({Anomaly::kPollSkip},
                      {.partition = ledger.partition_name(read_span.partition),
                       .offsets = {0, turn.position},
@@ -69,7 +102,9 @@ void observe_reset_to_latest(Observation& seen) {
     add_resets_of_consumers(seen, out_of_range);
     for (const Incident* each : seen.incidents()) {
         if (!resets_to_latest(seen, each->other)) continue;
-        if (each->kind == CauseKind::kOutOfRange) seen.add(*each, {each->began, out_of_range});
+        if (each->kind == CauseKind::kOutOfRange &&
+            may_have_needed_reset(seen, *each->other, each->began))
+            seen.add(*each, {each->began, out_of_range});
         if (each->kind != CauseKind::kNoOffset) continue;
         if (each->written && !is_commit_lost(seen, each->group, *each->written)) continue;
         seen.add(*each, {each->began,

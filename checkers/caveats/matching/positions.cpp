@@ -32,6 +32,12 @@ std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& 
     return resets;
 }
 
+std::int64_t position_before(const state::ReadSpan& span, std::size_t turn) {
+    const std::size_t deliveries = span.turns[turn].index;
+    if (turn > 0 && span.turns[turn - 1].index == deliveries) return span.turns[turn - 1].position;
+    return deliveries > 0 ? span.deliveries[deliveries - 1].offset + 1 : span.from;
+}
+
 std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset) {
     const state::ReadSpan& read_span = *reset.read_span;
     const auto host =

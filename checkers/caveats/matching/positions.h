@@ -20,6 +20,9 @@ struct Reset {
 /// position and then committed the lower offset.
 std::vector<Reset> resets_before(const Incident& incident, const state::Ledger& ledger);
 
+/// Returns the position that the consumer had before the position change `span.turns[turn]`.
+std::int64_t position_before(const state::ReadSpan& span, std::size_t turn);
+
 /// Returns the response from a former leader that caused the reset, or std::nullopt.
 std::optional<sim::EventId> stale_answer_before(const Observation& seen, const Reset& reset);
 

@@ -48,7 +48,8 @@ void DamagedMessages::on_event(const Events& event) {
                     .side = std::string(to_string(received->side)),
                     .sender = std::move(sender),
                     .receiver = std::move(receiver),
-                    .received_at = event.id});
+                    .received_at = event.id,
+                    .is_for_broker = damaged.mapped().ends_with(":9092")});
 }
 
 std::string to_string(const DamagedMessages::Message& message) {

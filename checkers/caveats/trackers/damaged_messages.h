@@ -29,6 +29,8 @@ public:
         std::string sender;    // The name of the sending host.
         std::string receiver;  // The name of the receiving process.
         sim::EventId received_at;
+        /// True if the server is the listener of a broker, and not a controller or ZooKeeper.
+        bool is_for_broker = false;
     };
 
     void on_event(const Events& event);

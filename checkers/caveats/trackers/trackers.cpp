@@ -10,6 +10,7 @@ void Trackers::add_to(Router& router) {
     router.add(node_failures);
     router.add(client_failures);
     router.add(metadata_answers);
+    router.add(stale_end_offsets);
     router.add(unread_markers);
     if (run.setup().transaction_version < 2) router.add(transaction_requests);
     if (run.setup().has_zookeeper()) {
@@ -22,7 +23,6 @@ void Trackers::add_to(Router& router) {
     router.add(stale_assignments);
     router.add(late_heartbeats);
     router.add(withdrawals);
-    router.add(stale_end_offsets);
     const auto omits_epoch = [](const ConsumerSetup& each) {
         return each.membership && !each.membership->commits_leader_epoch;
     };

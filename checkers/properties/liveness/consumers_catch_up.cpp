@@ -138,7 +138,11 @@ void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) co
         if (is_member(key.first, run) || process.is_dead() || process.paused) continue;
         const auto read = final_reads_.find(key.second);
         const bool is_read = read != final_reads_.end() && read->second.ended_at;
-        if (!is_read && entry.second.topic_deleted) continue;
+        // A consumer also waits for the partitions that an operator has failed to add to its topic.
+        const bool is_never_added = !is_read && entry.second.delivered_at == state::kNoEvent &&
+                                    !run.losses().in_force(key.second) &&
+                                    run.losses().in_force(std::string(topic_of(key.second)) + "-0");
+        if ((!is_read && entry.second.topic_deleted) || is_never_added) continue;
         findings.exposure["positions"] += 1;
         if (!is_read) {
             const auto describe = [&key](PropertyVerdict& verdict) {

@@ -123,6 +123,7 @@ void ProcessHistory::on_activity(const Events& event, Entry& process) {
         process.has_served |= changed->to == model::BrokerState::kRunning;
     } else if (const auto* directory = event.as<model::LogDirectoryFailed>()) {
         if (process.failure.empty()) process.failure = disk_failure(directory->error);
+        process.had_disk_fault |= directory->error == "no_space";
         process.note_fault();
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
         if (process.failure.empty()) process.failure = failed->why;
@@ -134,6 +135,7 @@ void ProcessHistory::on_host(const Events& event, Entry& process) {
     const auto mark = [&](std::optional<sim::EventId> Node::*last) {
         if (process.node) process.node->*last = event.id;
     };
+    process.had_disk_fault |= !event.as<sim::HostLostPower>() && !event.as<sim::WallClockJumped>();
     if (event.as<sim::HostLostPower>()) {
         process.lost_power_at = process.lost_power_at.value_or(event.id);
         process.has_lost_synced_data = process.has_false_syncs;

@@ -81,6 +81,9 @@ public:
         /// time.
         std::optional<sim::EventId> lost_power_at;
         std::optional<sim::EventId> wiped_at;
+        /// True if the disk has ever been full, wiped, damaged or hit by another fault. A power
+        /// loss does not count, because every node must be able to start after one.
+        bool had_disk_fault = false;
         /// True if the disk reported success for syncs that had no effect.
         bool has_false_syncs = false;
         /// True if the host lost power after a sync that had no effect.

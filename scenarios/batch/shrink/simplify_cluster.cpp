@@ -179,6 +179,7 @@ constexpr ClusterChange kClusterChanges[] = {
     [](Plan& plan) {
         plan.phases.healing.what = HealingPlan::What::kEverything;
         plan.phases.healing.core.clear();
+        plan.phases.healing.heal_all_if_needed = false;
     },
     [](Plan& plan) {
         for (TopicPlan& topic : plan.topics) topic.assignment.clear();

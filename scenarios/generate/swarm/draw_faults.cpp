@@ -178,7 +178,9 @@ void draw_phases(const Features& features, sim::Duration length, Draws draws, Sc
     const bool needs_coordinators = features.has_groups() || features.has_transactions();
     scenario.phases = {
         .warm_up = needs_coordinators ? 1500_ms : 500_ms, .faults = length, .within = 60_s};
-    if (draws.percent(10)) scenario.phases.heal.what = HealingScenario::What::kRandomCore;
+    if (!draws.percent(10)) return;
+    scenario.phases.heal.what = HealingScenario::What::kRandomCore;
+    scenario.phases.heal_all_if_needed = true;
 }
 
 void add_streams(const Features& features, const Draws& source, Scenario& scenario) {

@@ -31,6 +31,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::unsafe_cluster, "unsafe_cluster", "an unsafe cluster", 15},
     {&Features::old_protocols, "old_protocols", "old protocols", 15, 40},
     {&Features::bad_disks, "bad_disks", "bad disks", 8},
+    {&Features::excessive_faults, "excessive_faults", "excessive faults", 12},
     {&Features::bad_clocks, "bad_clocks", "bad clocks", 5},
     {&Features::security, "security", "security", 10},
     {&Features::delays, "delays", "delays", 25},

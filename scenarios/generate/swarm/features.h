@@ -30,6 +30,8 @@ struct Features {
     bool old_protocols = false;  // The cluster uses the defaults and features of older releases.
     /// Disks may fail, claim to have synced data that is not durable, or corrupt stored data.
     bool bad_disks = false;
+    /// Faults may exceed what Kafka tolerates. See keep_faults_tolerable().
+    bool excessive_faults = false;
     bool bad_clocks = false;
     bool security = false;
     bool delays = false;  // Work inside nodes is delayed.

@@ -6,6 +6,7 @@
 
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/features.h"
+#include "scenarios/generate/swarm/tolerable_faults.h"
 #include "scenarios/plan/cluster_mode.h"
 
 namespace assize::scenarios {
@@ -114,7 +115,12 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) 
 }
 
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings) {
-    return plan_of(draw_swarm(seed, settings), seed);
+    const Draws source(sim::Random(seed).split("swarm"));
+    Plan plan = plan_of(draw_swarm(seed, settings, source), seed);
+    // Only the plan has the individual faults of the streams.
+    if (!draw_features(settings.features, source.split("features")).excessive_faults)
+        keep_faults_tolerable(plan);
+    return plan;
 }
 
 std::vector<std::string> draw_settings(const Scenario& scenario, std::uint64_t seed) {

@@ -340,6 +340,7 @@ Plan plan() {
     if (flag()) {
         plan.phases.healing.what = HealingPlan::What::kCore;
         plan.phases.healing.core = targets();
+        plan.phases.healing.heal_all_if_needed = flag();
     }
     if (flag()) {
         plan.expected_caveats = {"stale-min-isr", "clock-jump"};

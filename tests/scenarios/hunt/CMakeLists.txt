@@ -16,6 +16,7 @@ assize_test(
   shrink/shrink_test.cpp
   swarm/planted.cpp
   swarm/swarm_test.cpp
+  swarm/tolerable_faults_test.cpp
   why/explanation_test.cpp
   workers/job_loop_test.cpp
   workers/outcome_record_test.cpp

@@ -113,6 +113,23 @@ TEST(Healing, is_exempt_if_the_only_complete_replica_stays_down) {
     EXPECT_EQ(end.lacks, "orders-0 has no leader: its ISR is {}, its ELR {3}");
 }
 
+TEST(Healing, can_start_all_nodes_if_the_only_complete_replica_is_down) {
+    for (const std::int32_t replica : {2, 3}) {
+        Plan plan = small_plan();
+        plan.topics.front().assignment = {{replica}, {1}};
+        plan.topics.front().config = {};
+        plan.phases.healing = {.what = HealingPlan::What::kCore,
+                               .core = {"broker-1", "broker-2", "controllers"},
+                               .within = 60_s,
+                               .heal_all_if_needed = true};
+        const Recorded run = record(plan);
+
+        EXPECT_TRUE(healed(run).whole) << healed(run).lacks;
+        EXPECT_EQ(run.lives_of("broker-3"), replica == 3 ? 2u : 1u);
+        EXPECT_EQ(run.count("final_read_ended"), 2u);
+    }
+}
+
 TEST(Healing, is_exempt_without_a_majority_of_controllers) {
     Plan plan = small_plan();
     plan.phases.healing = {

@@ -359,11 +359,12 @@ bool Run::heal() {
     faults_->heal(living_);
     world_->logins().heal();
     operator_->remove_quotas();
-    const RecoveryCheck recovery_check(*world_, living_);
+    RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
         if (plan_.phases.healing.heal_all_if_needed && living_.size() < world_->nodes().size() &&
             recovery_check.lacks_candidate()) {
             living_ = {world_->nodes().begin(), world_->nodes().end()};
+            recovery_check.set_living(living_);
             faults_->heal(living_);
         }
         faults_->tend(living_);

@@ -56,8 +56,8 @@ bool has_dead_successor(const World& world) {
 
 }  // namespace
 
-RecoveryCheck::RecoveryCheck(const World& world, const std::set<std::string>& living)
-    : world_(world), living_(living) {}
+RecoveryCheck::RecoveryCheck(const World& world, std::set<std::string> living)
+    : world_(world), living_(std::move(living)) {}
 
 bool RecoveryCheck::must_be_alive(model::BrokerId broker) const {
     return living_.contains(world_.name_of(broker));

@@ -19,8 +19,10 @@ namespace assize::scenarios {
 class RecoveryCheck {
 public:
     /// `living` names the nodes that must be running.
-    /// Requires: The arguments must outlive this object.
-    RecoveryCheck(const World& world, const std::set<std::string>& living);
+    /// Requires: `world` must outlive this object.
+    RecoveryCheck(const World& world, std::set<std::string> living);
+
+    void set_living(const std::set<std::string>& living) { living_ = living; }
 
     /// Returns true if the cluster has recovered. That means that a controller is active, all
     /// brokers in `living` are running, and all their partitions have a leader and are in sync. A
@@ -58,7 +60,7 @@ private:
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 
     const World& world_;
-    const std::set<std::string>& living_;
+    std::set<std::string> living_;
     /// The partition that had not recovered at the last call of is_whole(). The next call checks
     /// this partition first, before it builds the list of all partitions.
     mutable std::optional<model::TopicPartition> last_lack_;

@@ -21,6 +21,19 @@ TEST(DamagedMessage, between_brokers_can_break_all_but_the_records_themselves) {
               "bits flipped in a Fetch response from broker-1 to broker-2");
 }
 
+TEST(DamagedMessage, between_brokers_breaks_only_the_partitions_that_both_have) {
+    ToldTrial trial;
+    trial.begin();
+    trial.damage_message("broker-1", "broker-2");
+    EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = "orders-0"}),
+              "damaged-node-message");
+    for (const char* other : {"other-0", "__cluster_metadata-0"})
+        EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = other}), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-3"}), "");
+    EXPECT_EQ(trial.caveats(Anomaly::kTwoOwners, {.group = "billing"}), "");
+    EXPECT_FALSE(trial.finish().has_unscoped_caveat);
+}
+
 TEST(DamagedMessage, to_a_client_breaks_only_what_that_client_sees_from_then_on) {
     ToldTrial trial;
     const sim::EventId before = trial.decide({});

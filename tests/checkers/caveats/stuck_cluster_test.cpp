@@ -171,6 +171,8 @@ TEST_F(RecoveryAfterFaults, a_replica_in_a_failed_directory_does_not_count_for_t
     EXPECT_EQ(caveats_of_group(), "");
     trial.tell("broker-2", model::LogDirectoryFailed{
                                .broker = 2, .path = "/data", .operation = "read", .error = "io"});
+    EXPECT_EQ(caveats_of_group(), "too-few-replicas") << "the disk has had no fault";
+    trial.strike_sync("broker-2", "fails");
     EXPECT_EQ(caveats_of_group(), "failed-log-directory too-few-replicas");
 }
 

@@ -44,6 +44,16 @@ TEST_F(UncleanElections, an_election_explains_no_loss_if_unclean_elections_are_d
     EXPECT_EQ(trial.status(Property::kLeaderCompleteness), "violated*");
 }
 
+TEST_F(UncleanElections, an_internal_topic_has_the_setting_of_the_brokers) {
+    for (const bool is_enabled : {false, true}) {
+        RunConfig config = setup(true);
+        config.cluster.may_elect_uncleanly = is_enabled;
+        ToldTrial trial(config);
+        EXPECT_EQ(trial.judge().run_state().may_elect_uncleanly("__consumer_offsets-0"),
+                  is_enabled);
+    }
+}
+
 TEST_F(UncleanElections, unclean_elections_may_be_switched_on_later) {
     ToldTrial trial(setup(false));
     trial.tell("broker-3", model::ConfigChanged{.controller = 3,

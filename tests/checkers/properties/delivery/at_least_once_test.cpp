@@ -129,13 +129,27 @@ TEST(AtLeastOnce, a_reset_of_the_position_to_the_latest_record_skips_those_befor
     script.move_to("consumer-1", 3);
     script.read("consumer-1", {{3, 3}});
     script.final_read(0, 4, {{0, 0}, {1, 1}, {2, 2}, {3, 3}});
-    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated reset-to-latest");
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*") << "offset 1 was in range";
     const PropertyVerdict& verdict = script.verdict(Property::kAtLeastOnce);
     EXPECT_EQ(verdict.cases, 2);
     EXPECT_EQ(verdict.summary,
               "consumer-1 skipped records of orders-0: its position 1 was out of range, and "
               "auto.offset.reset moved it to offset 3");
-    EXPECT_EQ(verdict.reason,
+}
+
+TEST(AtLeastOnce, a_reset_to_the_latest_record_is_a_known_cause_if_the_position_was_deleted) {
+    RunConfig setup = Script::usual();
+    setup.consumers.front().from_earliest = false;
+    Script script(setup);
+    for (int i = 0; i < 4; ++i) script.whole(i, i);
+    script.assign("consumer-1", 0);
+    script.read("consumer-1", {{0, 0}});
+    script.delete_below(2, model::LogStartReason::kDeleteRecords);
+    script.move_to("consumer-1", 3);
+    script.read("consumer-1", {{3, 3}});
+    script.final_read(2, 4, {{2, 2}, {3, 3}});
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated reset-to-latest");
+    EXPECT_EQ(script.verdict(Property::kAtLeastOnce).reason,
               "the position was out of range, and auto.offset.reset=latest goes to the end");
 }
 

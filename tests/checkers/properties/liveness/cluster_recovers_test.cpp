@@ -168,7 +168,22 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_most_controllers_are_down) {
     EXPECT_EQ(verdict().reason, "the controllers have no majority, because 2 of 3 are down");
 }
 
+TEST_F(ClusterRecoversTest, is_promised_if_most_controllers_have_failed_without_a_disk_fault) {
+    for (const char* name : {"broker-2", "broker-3"}) {
+        trial.tell(name, model::NodeFailed{.node = name[7] - '0', .why = "a bug"});
+        trial.tell(name, sim::ProcessDied{.death = sim::Death::kReturned});
+    }
+    trial.phase(model::Phase::kHealing);
+    trial.decide({});
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
+    trial.strike_sync("broker-2", "fails");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "");
+    trial.strike_sync("broker-3", "fails");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");
+}
+
 TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_directory) {
+    trial.strike_sync("broker-1", "fails");
     trial.tell("broker-1", model::LogDirectoryFailed{
                                .broker = 1, .path = "/a", .operation = "sync", .error = "EIO"});
     trial.decide({.leader = 2, .leader_epoch = 1, .isr = {2, 3}});
@@ -178,6 +193,7 @@ TEST_F(ClusterRecoversTest, is_not_promised_if_a_broker_runs_without_a_failed_di
 }
 
 TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still_leads) {
+    trial.strike_sync("broker-1", "fails");
     trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});
     trial.decide({.isr = {1, 2}});
     trial.healed(false, "the ISR of orders-0 is {1 2} of {1 2 3}");
@@ -185,6 +201,7 @@ TEST_F(ClusterRecoversTest, is_promised_for_a_partition_that_such_a_broker_still
 }
 
 TEST_F(ClusterRecoversTest, is_not_promised_if_a_directory_fails_again_after_a_restart) {
+    trial.strike_sync("broker-1", "fails");
     for (int restarts = 0; restarts < 2; ++restarts) {
         trial.tell("broker-1", model::LogDirectoryFailed{1, "/a", "sync", "EIO"});
         trial.crash("broker-1");

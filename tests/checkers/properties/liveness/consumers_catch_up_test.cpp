@@ -63,6 +63,13 @@ TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_of_a_deleted_topic) {
     EXPECT_EQ(verdict().status, Status::kVacuous) << "there is nothing to read any more";
 }
 
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_of_a_partition_that_was_never_added) {
+    trial.assign("consumer-1", std::nullopt, "orders-1");
+    for (const std::int64_t n : {0, 1, 2}) deliver(n);
+    end();
+    EXPECT_EQ(verdict().status, Status::kHeld);
+}
+
 TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_begins_at_the_end) {
     trial.assign("consumer-1", 3);
     end();

@@ -64,6 +64,20 @@ TEST(Swarm, uses_a_feature_in_the_given_share_of_its_runs) {
     EXPECT_NEAR(bad_disks, 50, 15);
 }
 
+TEST(Swarm, lets_all_nodes_lose_power_only_in_runs_with_excessive_faults) {
+    const auto runs_with_blackout = [](sim::Chance excessive) {
+        int runs = 0;
+        for (std::uint64_t seed = 1; seed <= 300; ++seed) {
+            const Plan plan = draw_plan(seed, {.features = {{"excessive_faults", excessive}}});
+            runs += std::ranges::count(plan.faults, FaultAction(fault::PowerLoss{"nodes"}),
+                                       &FaultPlan::action) > 0;
+        }
+        return runs;
+    };
+    EXPECT_GT(runs_with_blackout(sim::Chance::always()), 0);
+    EXPECT_EQ(runs_with_blackout(sim::Chance::never()), 0);
+}
+
 TEST(Swarm, uses_zookeeper_in_a_fifth_of_its_runs_and_leaves_the_others_alone) {
     int with_zookeeper = 0;
     for (std::uint64_t seed = 1; seed <= 200; ++seed) {

@@ -361,8 +361,9 @@ bool Run::heal() {
     operator_->remove_quotas();
     RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
-        if (plan_.phases.healing.heal_all_if_needed && living_.size() < world_->nodes().size() &&
-            recovery_check.lacks_candidate()) {
+        // The nodes outside the core have only just been killed, so let their processes end first.
+        if (plan_.phases.healing.heal_all_if_needed && simulation_.now() > healed_at &&
+            living_.size() < world_->nodes().size() && recovery_check.lacks_candidate()) {
             living_ = {world_->nodes().begin(), world_->nodes().end()};
             recovery_check.set_living(living_);
             faults_->heal(living_);

@@ -251,7 +251,7 @@ Fields<PhaseScenario> fields_of(TableOf<PhaseScenario>) {
             "within", "the maximum time until the cluster has recovered; default: 120s"),
         field<&P::heal_all_if_needed, FlagCodec>(
             "heal_all_if_needed",
-            "start all nodes if no healed broker may lead a partition; default: false"),
+            "start all nodes if the healed ones cannot serve a partition; default: false"),
     };
 }
 

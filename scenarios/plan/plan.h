@@ -305,7 +305,7 @@ struct HealingPlan {
     What what = What::kEverything;
     std::vector<Target> core = {};  // The nodes to heal if `what` is kCore.
     sim::Duration within = sim::Duration::seconds(120);
-    /// If true, all nodes are started once a partition has no candidate for leader in the core.
+    /// If true, all nodes are started if the core cannot serve a partition to its end.
     bool heal_all_if_needed = false;
     bool operator==(const HealingPlan&) const = default;
 };

@@ -101,6 +101,11 @@ bool RecoveryCheck::lacks_candidate() const {
     const auto lives = [&](model::BrokerId broker) { return must_be_alive(broker); };
     return std::ranges::any_of(all_partitions(world_), [&](const auto& partition) {
         const auto* state = world_.registration(partition);
+        if (const auto* leader = leader_of(partition)) {
+            return leader->log()->high_watermark() != leader->log()->log_end_offset() &&
+                   std::ranges::count_if(state->replicas, lives) <
+                       leader->leader_state()->effective_min_isr(leader->min_insync_replicas());
+        }
         return state && !state->leader && std::ranges::none_of(state->isr, lives) &&
                std::ranges::none_of(state->elr, lives);
     });

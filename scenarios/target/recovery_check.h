@@ -34,7 +34,8 @@ public:
     /// nodes.
     /// Requires: is_whole() is true.
     bool is_all_readable() const;
-    /// Returns true if a partition has no leader, and no broker in `living` may be elected.
+    /// Returns true if a partition cannot be read to its end with the brokers in `living`. Either
+    /// none of them may be elected, or they are too few to advance the high watermark.
     bool lacks_candidate() const;
     /// Returns an event that describes what has not recovered yet.
     model::HealingEnded result() const;

@@ -4,12 +4,12 @@
 
 #include <algorithm>
 
-#include "sim/clock.h"
-
 namespace assize::checkers {
 
 namespace {
 
+// The wall clock at the start of a run, which is 2026-01-01T00:00:00Z.
+constexpr sim::Duration kWallAtStart = sim::Duration::seconds(1'767'225'600);
 constexpr sim::Duration kWallTick = sim::Duration::milliseconds(1);
 
 // The numbers in the keys that are not about a producer id. Producer ids are not negative.
@@ -107,8 +107,7 @@ void EarlyExpiryChecker::on_transaction(const sim::Event& event,
 }
 
 std::int64_t EarlyExpiryChecker::wall_ms(const sim::Event& event) const {
-    return (sim::kWallEpoch.since_origin() + setup_->date_shift + event.at.since_origin()) /
-           kWallTick;
+    return (kWallAtStart + setup_->date_shift + event.at.since_origin()) / kWallTick;
 }
 
 void EarlyExpiryChecker::note(const sim::Event& event, const Key& key, std::int64_t used_ms) {

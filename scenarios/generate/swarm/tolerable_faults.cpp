@@ -107,6 +107,10 @@ bool leaves_a_copy(const FaultPlan& fault, const Target& target, const Plan& pla
     // Voters sync before they acknowledge, so only a wipe takes data from them. A majority of
     // voters has each record, but that majority may have only one other member.
     if (victims.has_voter && std::holds_alternative<fault::Wipe>(fault.action)) return false;
+    // A lone KRaft controller is an exception, because it commits before it syncs.
+    const auto is_controller = [](const auto& node) { return node.is_controller(); };
+    if (victims.has_voter && std::ranges::count_if(plan.cluster.nodes, is_controller) == 1)
+        return false;
     if (victims.brokers == 0) return true;
     std::int32_t replicas = 3;  // The internal topics have this many.
     for (const TopicPlan& topic : plan.topics)

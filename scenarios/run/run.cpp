@@ -359,8 +359,15 @@ bool Run::heal() {
     faults_->heal(living_);
     world_->logins().heal();
     operator_->remove_quotas();
-    const RecoveryCheck recovery_check(*world_, living_);
+    RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
+        // The nodes outside the core have only just been killed, so let their processes end first.
+        if (plan_.phases.healing.heal_all_if_needed && simulation_.now() > healed_at &&
+            living_.size() < world_->nodes().size() && recovery_check.lacks_candidate()) {
+            living_ = {world_->nodes().begin(), world_->nodes().end()};
+            recovery_check.set_living(living_);
+            faults_->heal(living_);
+        }
         faults_->tend(living_);
         return recovery_check.is_whole();
     });

@@ -22,6 +22,8 @@ public:
     /// Requires: `world` must outlive this object.
     RecoveryCheck(const World& world, std::set<std::string> living);
 
+    void set_living(const std::set<std::string>& living) { living_ = living; }
+
     /// Returns true if the cluster has recovered. That means that a controller is active, all
     /// brokers in `living` are running, and all their partitions have a leader and are in sync. A
     /// replica that has stopped fetching does not count as in sync, even if it is still in the ISR.
@@ -32,6 +34,9 @@ public:
     /// nodes.
     /// Requires: is_whole() is true.
     bool is_all_readable() const;
+    /// Returns true if a partition cannot be read to its end with the brokers in `living`. Either
+    /// none of them may be elected, or they are too few to advance the high watermark.
+    bool lacks_candidate() const;
     /// Returns an event that describes what has not recovered yet.
     model::HealingEnded result() const;
 
@@ -56,7 +61,7 @@ private:
     std::vector<std::string> names_of_dead(const model::metadata::BrokerIds& brokers) const;
 
     const World& world_;
-    const std::set<std::string> living_;
+    std::set<std::string> living_;
     /// The partition that had not recovered at the last call of is_whole(). The next call checks
     /// this partition first, before it builds the list of all partitions.
     mutable std::optional<model::TopicPartition> last_lack_;

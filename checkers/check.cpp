@@ -8,6 +8,7 @@
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/transaction_errors.h"
+#include "checkers/explain/sufficiency/sufficient_causes.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/group/single_owner.h"
@@ -144,6 +145,8 @@ void CheckerSet::add_checkers() {
     causes_.add_to(router_);
     router_.add(ledger_);
     router_.add(impact_collector_);
+    sufficient_causes_ = std::make_unique<SufficientCauses>(impact_collector_.evidence(run_));
+    sufficient_causes_->add_to(router_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_, run_.partition_history()));
     add(std::make_unique<ProducerSequence>(trace_, white_box_));
     add(std::make_unique<ClusterRecovers>(run_));
@@ -250,6 +253,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     for (const auto& checker : checkers_) findings_.push_back(checker->finish(run_));
     findings_.push_back(offsets_survive_.finish(run_));
     offsets_of_operator_.add_stale(findings_.back(), run_);
+    sufficient_causes_->finish(impact_collector_.client_errors(), findings_);
     WithoutNodes without_nodes(run_, contract_, attribution_);
     for (Findings& each : findings_) {
         if (!setup_.sees_nodes) without_nodes.discard_unfounded(each);
@@ -268,6 +272,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
     verdict.errors = errors_of(ledger_);
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
+    sufficient_causes_->explain(verdict.run_impact);
     verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);
     verdict.advice = advise(verdict, run_, groups_.parts(run_), impact_collector_);
     verdict.limits = impact_collector_.check_limits(run_);

@@ -31,6 +31,8 @@
 
 namespace assize::checkers {
 
+class SufficientCauses;
+
 struct CheckerSetOptions {
     /// Called once, at the first event that violates a promised guarantee. Violations with a known
     /// cause are ignored. So are violations that only the end of a run can show, such as a lost
@@ -114,6 +116,7 @@ private:
     std::vector<std::unique_ptr<PropertyChecker>> checkers_;
     std::vector<Findings> findings_;
     bool is_broken_ = false;
+    std::unique_ptr<SufficientCauses> sufficient_causes_;
 };
 
 /// Builds a verdict from the results of the guarantees and from the expectations. Sorts the

@@ -56,7 +56,7 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
     {Property::kSendsEnd, "liveness.sends-end", PropertyCategory::kLiveness,
      "each send ends within delivery.timeout.ms, and producers write again after healing"},
     {Property::kTimeoutsEnforced, "liveness.timeouts-enforced", PropertyCategory::kLiveness,
-     "nodes act when a timeout of a follower, a broker, a member or a transaction expires"},
+     "nodes act when a timeout expires, and faults and timeouts explain the length of each stall"},
     {Property::kTransactionsClose, "liveness.transactions-close", PropertyCategory::kLiveness,
      "each transaction is committed or aborted before its timeout"},
     {Property::kLogIntegrity, "log.integrity", PropertyCategory::kLog,

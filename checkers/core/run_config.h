@@ -221,13 +221,16 @@ struct RunConfig {
     /// False if the checkers may use only the events that can be observed on real nodes. See
     /// without_nodes.h.
     bool sees_nodes = true;
+    /// True if the network, the disks, the processors and the starts of nodes are so fast that only
+    /// faults and timeouts can make a client wait for a second.
+    bool is_timing_known = false;
     /// The ZooKeeper servers. Empty in KRaft mode. In ZooKeeper mode, the brokers behave as in
     /// Kafka 3.9, and no node is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};
     std::vector<ServiceLimit> limits = {};
     /// Returns the value of any setting as it would appear in a properties file, or an empty string
     /// if the setting has no value. `name` is the name of the topic or client. Only explanations
-    /// use this function, and no verdict depends on it.
+    /// and the checks in explain/sufficiency/ use this function.
     std::function<std::string(KeyOwner owner, std::string_view name, std::string_view key)>
         value_of = [](KeyOwner, std::string_view, std::string_view) { return std::string(); };
 

@@ -256,6 +256,21 @@ std::optional<checkers::NodeTimeouts> timeouts_of(const model::NodeConfig& node,
         .slowest_drift_ppb = slowest.parts_per_billion()};
 }
 
+/// Returns true if the plan leaves the speed of all links, disks and processors at the defaults.
+bool is_timing_known(const Plan& plan, const checkers::RunConfig& setup) {
+    const auto is_fast = [](const model::NodeConfig& node) {
+        return !node.bandwidth && node.start_up <= sim::Duration::milliseconds(500);
+    };
+    const auto is_unlimited = [](const auto& client) { return !client.host.bandwidth; };
+    return plan.link == sim::LinkProfile() && plan.rack_links.empty() &&
+           std::ranges::all_of(plan.cluster.nodes, is_fast) &&
+           std::ranges::all_of(setup.nodes, [](auto& node) { return node.timeouts.has_value(); }) &&
+           std::ranges::all_of(setup.zookeepers, &checkers::ZooKeeperSetup::keeps_time) &&
+           std::ranges::all_of(plan.producers, is_unlimited) &&
+           std::ranges::all_of(plan.consumers, is_unlimited) &&
+           std::ranges::all_of(plan.pipelines, is_unlimited);
+}
+
 checkers::NodeSetup node_setup(const model::NodeConfig& node) {
     return {.id = node.id.value(),
             .name = node.name(),
@@ -391,6 +406,7 @@ checkers::RunConfig run_config(const Plan& plan) {
         setup.nodes.back().timeouts = timeouts_of(node, own);
         if (!node.settings.empty()) setup.nodes.back().topics = topic_setups(plan, own);
     }
+    setup.is_timing_known = is_timing_known(plan, setup);
     return setup;
 }
 

@@ -73,6 +73,7 @@ struct WaitingClient {
     /// The time that the application needs to process the records of one poll().
     sim::Duration busy_for = sim::Duration::zero();
     bool is_real = false;
+    bool is_reader = false;
 };
 
 /// Keeps the longest stall that counts as an outage.
@@ -90,6 +91,12 @@ public:
             if (longest && span.length() <= longest->length()) continue;
             ClientOutage outage{span, client.name, std::string(topic),
                                 std::string(partition.empty() ? topic : partition), ""};
+            if (ended) {
+                if (waits.progress.empty() || waits.progress.back() < span.to) continue;
+                ended->push_back({std::move(outage), client.processes, client.is_reader,
+                                  client.reads_committed, client.subject});
+                continue;
+            }
             explain(outage, client);
             if (outage.cause.empty() && counted_ == Waits::kNoticed) continue;
             // If the client only waited for its own application, report an outage of length zero.
@@ -101,6 +108,8 @@ public:
     }
 
     std::optional<ClientOutage> longest;
+    /// If this list is set, offer() adds all stalls that ended to it, and leaves `longest` empty.
+    std::optional<std::vector<Stall>> ended;
 
 private:
     static bool holds_up(const OutageTime& time, const WaitingClient& client,
@@ -214,7 +223,7 @@ private:
             wait.cause = wait.partition + " was deleted";
         } else if (follows_fault && wait.length() > client.busy_for) {
             const std::string timeout = request_timeout_of(wait, wait.span.from);
-            wait.cause = timeout.empty() ? "the wait occurred" + faults.during(wait.span)
+            wait.cause = timeout.empty() ? std::string(kWaitWithoutState) + faults.during(wait.span)
                                          : timeout + "," + faults.during(wait.span);
         }
     }
@@ -342,13 +351,8 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     return found;
 }
 
-}  // namespace
-
-std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
-                                                 const std::vector<OutageTime>& times,
-                                                 Waits counted) {
+void offer_writes(LongestStall& stall, const OutageEvidence& evidence, Waits counted) {
     const state::Ledger& ledger = evidence.run.ledger();
-    LongestStall stall(evidence, times, counted);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
         // The waits and the last send, by incarnation, topic and partition.
@@ -389,17 +393,14 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                         is_placed ? stream.first : all);
         }
     }
-    return stall.longest;
 }
 
-std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
-                                                const std::vector<OutageTime>& times,
-                                                Waits counted) {
+void offer_reads(LongestStall& stall, const OutageEvidence& evidence, Waits counted) {
     const RunConfig& setup = evidence.run.setup();
     const state::Ledger& ledger = evidence.run.ledger();
     // The group events of real consumers are not visible. A partition that moved to another member
     // would therefore look like a partition whose consumer is waiting.
-    if (setup.has_real_clients && counted == Waits::kNoticed) return std::nullopt;
+    if (setup.has_real_clients && counted == Waits::kNoticed) return;
     struct WaitingReader {
         WaitingClient client;
         std::map<std::uint32_t, std::vector<const state::ReadSpan*>> partitions = {};
@@ -413,6 +414,7 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                    : each.name;
         WaitingReader& reader = *(of_process[each.name] = &readers[name]);
         reader.client.name = name;
+        reader.client.is_reader = true;
         reader.client.processes.push_back(each.name);
         reader.client.reads_committed |= each.reads_committed;
         reader.client.is_real = each.is_real;
@@ -436,7 +438,6 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     }
     std::map<std::uint32_t, std::vector<TimeSpan>> losses;
     if (counted == Waits::kAll) losses = times_of_lost_records(evidence);
-    LongestStall stall(evidence, times, counted);
     for (const auto& [name, reader] : readers) {
         for (const auto& [partition, read_spans] : reader.partitions) {
             if (partition == state::kNoNumber) continue;
@@ -446,7 +447,33 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
             stall.offer(reader.client, topic_of(label), label, waits);
         }
     }
+}
+
+}  // namespace
+
+std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
+                                                 const std::vector<OutageTime>& times,
+                                                 Waits counted) {
+    LongestStall stall(evidence, times, counted);
+    offer_writes(stall, evidence, counted);
     return stall.longest;
+}
+
+std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
+                                                const std::vector<OutageTime>& times,
+                                                Waits counted) {
+    LongestStall stall(evidence, times, counted);
+    offer_reads(stall, evidence, counted);
+    return stall.longest;
+}
+
+std::vector<Stall> find_ended_stalls(const OutageEvidence& evidence) {
+    const std::vector<OutageTime> no_causes;
+    LongestStall stall(evidence, no_causes, Waits::kNoticed);
+    stall.ended.emplace();
+    offer_writes(stall, evidence, Waits::kNoticed);
+    offer_reads(stall, evidence, Waits::kNoticed);
+    return std::move(*stall.ended);
 }
 
 }  // namespace assize::checkers

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "checkers/core/run_impact.h"
@@ -35,5 +37,21 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
 std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                 const std::vector<OutageTime>& times,
                                                 Waits counted = Waits::kNoticed);
+
+/// The start of the cause of an outage that followed a fault, if no state of the cluster explains
+/// it.
+inline constexpr std::string_view kWaitWithoutState = "the wait occurred";
+
+/// A wait of a producer, a consumer or a group that is longer than kNoticedWait.
+struct Stall {
+    ClientOutage wait;  // Has no cause.
+    std::vector<std::string> processes;
+    bool is_of_reader;
+    bool reads_committed;
+    std::string group;  // Valid only for a reader. Empty for a consumer without a group.
+};
+
+/// Returns the stalls after which the client made progress again.
+std::vector<Stall> find_ended_stalls(const OutageEvidence& evidence);
 
 }  // namespace assize::checkers

@@ -26,6 +26,8 @@ constexpr std::pair<std::string_view, std::string_view> kFaultNouns[] = {
     {"reassign", "a reassignment"},
 };
 
+}  // namespace
+
 std::string name_of_fault(const model::FaultBegan& fault) {
     for (const auto& [actions, noun] : kFaultNouns) {
         if (!names_in(actions).contains(fault.action)) continue;
@@ -34,8 +36,6 @@ std::string name_of_fault(const model::FaultBegan& fault) {
     }
     return fmt::format("the fault \"{}\"", fault.what);
 }
-
-}  // namespace
 
 void FaultTimes::on_event(const Events& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {

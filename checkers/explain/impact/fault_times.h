@@ -19,6 +19,9 @@ inline sim::Duration overlap(TimeSpan a, TimeSpan b) {
     return std::min(a.to, b.to) - std::max(a.from, b.from);
 }
 
+/// Returns a phrase such as "the crash of broker-1".
+std::string name_of_fault(const model::FaultBegan& fault);
+
 /// Tracks the period in which the faults of the plan were active, from the start of the first fault
 /// to the end of the last fault. An instantaneous fault, such as a clock jump, ends at the time
 /// when it starts.

@@ -68,6 +68,9 @@ public:
     /// send does not count as failed, and an ongoing outage counts up to the current time.
     std::vector<LimitVerdict> check_limits(const RunState& run) const;
 
+    OutageEvidence evidence(const RunState& run) const { return {run, times_, faults_, outages_}; }
+    const ClientErrors& client_errors() const { return client_errors_; }
+
     /// Returns the min.insync.replicas that the partition's leader used at the time of `event`,
     /// which must be an event of a send. Returns 0 if the partition never had a leader.
     std::int32_t min_isr_at(std::string_view partition, sim::EventId event) const {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
 
 #include "checkers/explain/impact/fault_times.h"
 
@@ -67,6 +68,17 @@ std::string RunTimes::why_rejected(const std::string& client, const Events& even
 sim::Instant RunTimes::of(sim::EventId event) const {
     if (times_.empty()) return run_.now();
     return std::min(times_[std::min<std::size_t>(event.value(), times_.size() - 1)], run_.now());
+}
+
+sim::EventId RunTimes::first_at(sim::Instant at) const {
+    std::uint64_t last = run_.last_event().value();
+    for (std::uint64_t step = std::bit_floor(last); step > 0; step /= 2) {
+        if (step < last &&
+            times_[std::min(last - step, times_.size() - 1)] != sim::Instant::never() &&
+            of(sim::EventId(last - step)) >= at)
+            last -= step;
+    }
+    return sim::EventId(last);
 }
 
 sim::Instant RunTimes::start_of(std::string_view process) const {

@@ -46,6 +46,8 @@ public:
     /// Returns the time of an event whose type is in `Events`. Returns the current time for
     /// state::kNoEvent.
     sim::Instant of(sim::EventId event) const;
+    /// Returns the first event at or after the time `at` whose type is in `Events`.
+    sim::EventId first_at(sim::Instant at) const;
     /// Returns the time at which a process first started, or the current time if it never ran.
     sim::Instant start_of(std::string_view process) const;
     /// Returns the first time at or after `from` at which a process ended. Returns the current time

@@ -113,6 +113,21 @@ void draw_lasting_faults(Draws draws, Scenario& scenario) {
     }
 }
 
+void draw_rolling_restart(const Features& features, sim::Duration length, Draws draws,
+                          Scenario& scenario) {
+    scenario.phases = {.warm_up = 1500_ms, .faults = length};
+    // The first rebalances of a group take several heartbeats, and would explain a long stall.
+    Episode episode(scenario, features.has_groups() ? 18_s : draws.duration(0_s, 2_s));
+    for (const std::int32_t broker : draw_replicas(scenario.cluster, 2, draws)) {
+        // The broker stays down for longer than its session, so nothing ends a stall early.
+        const sim::Duration lasts = draws.duration(9_s, 12_s);
+        episode.add(fault::ShutDown{"broker-" + std::to_string(broker)}, lasts);
+        episode.wait(lasts + draws.duration(3_s, 5_s));
+        if (episode.now() > length) break;
+    }
+    scenario.phases.faults = std::max(length, episode.now());
+}
+
 void draw_delays(const Features& features, Draws draws, Scenario& scenario) {
     const std::vector<FaultPlan> others = scenario.faults;
     const format::OptionalWork work{.compaction = features.compaction || features.pipeline,

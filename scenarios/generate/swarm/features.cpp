@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <array>
 
 namespace assize::scenarios {
@@ -39,6 +40,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
     {&Features::lasting_faults, "lasting_faults", "lasting faults", 25},
     {&Features::defaults, "defaults", "default settings", 30},
     {&Features::default_timeouts, "default_timeouts", "default timeouts", 5},
+    {&Features::rolling_restart, "rolling_restart", "a rolling restart", 3},
 });
 
 }  // namespace
@@ -57,6 +59,13 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
             features.has_transactions() ? each.percent_with_transactions : each.percent);
         features.*each.is_used =
             draws.split(each.name).happens(given == chances.end() ? usual : given->second);
+    }
+    if (!features.rolling_restart) return features;
+    // Leave out the features that add faults, unless the user has asked for them.
+    for (const std::string_view name : {"recreation", "bad_disks", "bad_clocks", "delays",
+                                        "rare_faults", "lasting_faults", "security"}) {
+        if (!chances.contains(name))
+            features.*std::ranges::find(kFeatures, name, &Feature::name)->is_used = false;
     }
     return features;
 }

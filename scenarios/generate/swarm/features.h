@@ -39,6 +39,8 @@ struct Features {
     bool defaults = false;  // Topics and clients leave some settings at their defaults.
     /// The run uses Kafka's default timeouts, and has a few long faults.
     bool default_timeouts = false;
+    /// The run uses Kafka's default timeouts, and its only faults are orderly shutdowns of brokers.
+    bool rolling_restart = false;
     std::int32_t zookeepers = 0;  // The number of ZooKeeper servers, or 0 for KRaft.
 
     bool has_transactions() const { return transactions || pipeline; }
@@ -78,6 +80,10 @@ void draw_rare_faults(const Features& features, Draws draws, Scenario& scenario)
 /// Draws mild faults that last until healing: lost messages, slow fetches or syncs, and restarts of
 /// clients.
 void draw_lasting_faults(Draws draws, Scenario& scenario);
+/// Draws the phases, and orderly shutdowns of one broker after another. No such shutdown may make a
+/// client wait for a long timeout, so these runs reveal stalls that other faults would explain.
+void draw_rolling_restart(const Features& features, sim::Duration length, Draws draws,
+                          Scenario& scenario);
 /// Makes the first topic inherit settings from the brokers, and gives clients Kafka's long default
 /// timeouts. Long timeouts reveal a client that is stuck. With the usual short timeouts, such a
 /// client would soon time out and continue.

@@ -72,7 +72,9 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
     draw_cluster(features, source.split("cluster"), scenario.cluster);
     draw_workload(features, source.split("workload"), scenario);
     if (features.small_limits) draw_limits(features, source.split("limits"), scenario);
-    if (features.default_timeouts) {
+    if (features.rolling_restart) {
+        draw_rolling_restart(features, settings.faults, source.split("rolling restart"), scenario);
+    } else if (features.default_timeouts) {
         draw_ordinary_faults(features, settings.faults, source.split("ordinary faults"), scenario);
     } else {
         draw_faults(features, settings.faults, source.split("faults"), scenario);
@@ -86,7 +88,7 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
     if (features.recreation) draw_recreation(source.split("recreation"), scenario);
     if (features.delays) draw_delays(features, source.split("delays"), scenario);
     if (features.lasting_faults) draw_lasting_faults(source.split("lasting faults"), scenario);
-    if (features.default_timeouts) use_default_timeouts(scenario);
+    if (features.default_timeouts || features.rolling_restart) use_default_timeouts(scenario);
     scenario.cluster.refuses_early_fetches = source.split("early fetches").one_of({false, true});
     scenario.schedule = draw_schedule(source.split("schedule"));
     return scenario;

@@ -1,0 +1,107 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checkers/explain/impact/outage_causes.h"
+
+namespace assize::checkers {
+
+/// A fault, or another event that may make clients wait. Source: docs/kafka/invariants.md#stalls.
+struct Disturbance {
+    /// The steps of a recovery. Each step may take as long as some timeouts.
+    enum Step : unsigned {
+        kReconnect = 1,
+        kHandover = 2,  // Clients and followers find a new leader or coordinator.
+        kFencing = 4,   // The session of a broker expires.
+        kElection = 8,  // Another controller becomes active.
+        kRebalance = 16,
+        kEviction = 32,  // The session of a group member expires.
+        kSilence = 64,   // Requests get no response. This may go on while the disturbance lasts.
+        kAllSteps = 127,
+        kEndless = 255,  // The damage may be permanent.
+    };
+
+    TimeSpan span;  // Ends at never() while the disturbance lasts.
+    sim::EventId event;
+    std::string name;  // "the crash of broker-1"
+    unsigned steps;
+    /// The only clients that have to wait. If the set is empty, all clients may have to wait.
+    std::set<std::string, std::less<>> clients = {};
+    std::string action = {};  // The action in the plan. Empty if the disturbance is no fault.
+};
+
+/// Collects the disturbances of a run.
+class Disturbances {
+public:
+    using Events = EventOf<sim::ProcessStarted, sim::ProcessDied, model::FaultBegan,
+                           model::FaultEnded, model::BecameLeader, model::ControllerActivated,
+                           model::QuotaCharged, model::ClientRefused, model::LoginFailed,
+                           model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
+
+    /// Requires: The parts of `evidence` outlive this object, and receive each event first.
+    explicit Disturbances(const OutageEvidence& evidence) : evidence_(evidence) {}
+
+    void on_event(const Events& event);
+    const std::vector<Disturbance>& all() const { return all_; }  // In chronological order.
+
+private:
+    void on_fault(const model::FaultBegan& fault, const Events& event);
+    bool can_spare(const std::string& node) const;
+
+    const OutageEvidence evidence_;
+    std::vector<Disturbance> all_;
+    std::map<std::int64_t, std::size_t> faults_;   // Indexes into `all_`, by the fault's number.
+    std::set<std::string, std::less<>> stopping_;  // The processes that a fault is about to end.
+    std::string controller_;
+    bool has_reassigned_ = false;
+    bool has_refused_ = false;
+};
+
+/// The periods in which the disturbances of a run allow one client to wait.
+class Allowance {
+public:
+    /// A series of disturbances, each of which began before the recovery from the others was due.
+    struct Period {
+        TimeSpan span;      // Ends when the recovery is due.
+        sim::Instant calm;  // The start of the recovery.
+        unsigned steps;
+        const Disturbance* cause;  // The last fault, or the last disturbance if none is a fault.
+    };
+    enum class Role : std::uint8_t { kWriter, kReader, kNode };
+
+    /// `processes` are a producer, a consumer or the members of a group. A node has no processes
+    /// here, and the changes that an operator makes to the settings do not disturb it.
+    /// Requires: `disturbances` outlives this object, and receives no more events.
+    Allowance(const Disturbances& disturbances, const RunConfig& setup, Role role,
+              const std::vector<std::string>& processes);
+
+    /// Returns the longest part of `span` that is outside of all periods. Its length may be zero.
+    TimeSpan longest_excess(TimeSpan span) const;
+    /// Returns the last period that began before `at`, or null.
+    const Period* period_before(sim::Instant at) const;
+    /// Returns the time that the steps may take. With no steps, this is the longest wait that needs
+    /// no cause.
+    sim::Duration time_for(unsigned steps) const;
+    /// Returns the shortest timeout of the steps that is sufficient for `wait`, or else their
+    /// longest timeout, as in "request.timeout.ms=30000".
+    std::string timeout_for(unsigned steps, sim::Duration wait) const;
+
+private:
+    struct Timeout {
+        unsigned step;
+        std::string setting;
+        sim::Duration time;
+    };
+
+    void add(const Disturbance& next, sim::Instant healed);
+
+    std::vector<Timeout> timeouts_;  // The shortest comes first.
+    std::vector<Period> periods_;
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,166 @@
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdlib>
+#include <string_view>
+#include <utility>
+
+#include "checkers/core/field.h"
+#include "checkers/explain/sufficiency/sufficient_causes.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// The grounds for errors, in the order of kNamesOfGrounds.
+enum ErrorGround : unsigned {
+    kByDamage = 1,  // Justifies every error.
+    kByFencing = 2,
+    kByLateRequest = 4,
+    kByExpiry = 8,
+    kByAnyFault = 16,
+    kByNothing = 32,  // Always applies.
+};
+constexpr std::string_view kNamesOfGrounds[] = {
+    "damaged or lost data",
+    "another start with the same transactional.id, or a transaction that was due to time out",
+    "a fault that can delay or repeat a request", "an expired transactional.id", "a fault"};
+
+/// The grounds that justify each error. Any fault justifies an error that is not listed.
+/// Source: TransactionCoordinator.scala and GroupMetadataManager.java.
+constexpr std::pair<std::string_view, unsigned> kGroundsOfErrors[] = {
+    {"PRODUCER_FENCED INVALID_PRODUCER_EPOCH", kByFencing},
+    {"INVALID_TXN_STATE", kByFencing | kByLateRequest | kByExpiry},
+    {"INVALID_PRODUCER_ID_MAPPING", kByFencing | kByExpiry},
+    {"CORRUPT_MESSAGE", kByDamage},
+    // The guarantees about security decide whether these errors are justified.
+    {"CLUSTER_AUTHORIZATION_FAILED GROUP_AUTHORIZATION_FAILED TOPIC_AUTHORIZATION_FAILED "
+     "TRANSACTIONAL_ID_AUTHORIZATION_FAILED SASL_AUTHENTICATION_FAILED SSL_AUTHENTICATION_FAILED "
+     "UNSUPPORTED_SASL_MECHANISM ILLEGAL_SASL_STATE",
+     kByNothing},
+    // These errors are not fatal, or a client can cause them by asking for a missing feature.
+    {"REQUEST_TIMED_OUT UNSUPPORTED_VERSION INVALID_TOPIC_EXCEPTION GROUP_ID_NOT_FOUND",
+     kByNothing},
+};
+
+unsigned grounds_of_fault(const model::FaultBegan& fault) {
+    using enum model::FaultArea;
+    if (fault.area == kDisk || fault.area == kClock || fault.action == "corrupt")
+        return kByDamage | kByAnyFault;
+    return fault.area == kOperator ? kByAnyFault : kByAnyFault | kByLateRequest;
+}
+
+}  // namespace
+
+void ErrorsExplained::on_event(const Events& event) {
+    if (const auto* fault = event.as<model::FaultBegan>()) grounds_ |= grounds_of_fault(*fault);
+    if (event.as<model::AnswerInvented>()) grounds_ |= kByDamage;
+    if (const auto* changed = event.as<model::TransactionStateChanged>())
+        return on_transaction(*changed, event);
+    if (!event.emitter) return;
+    const std::string client(run_.trace().name(event.emitter->process));
+    if (event.as<sim::ProcessStarted>()) started_.insert_or_assign(client, event.id);
+    const auto* failed = event.as<model::ProducerFailed>();
+    const auto* call = event.as<model::CallFailed>();
+    if (failed ? !failed->fatal : !call || call->call != "poll") return;
+    const std::string error(failed ? failed->error : call->error);
+    const auto row = std::ranges::find_if(
+        kGroundsOfErrors, [&](const auto& each) { return names_in(each.first).contains(error); });
+    const unsigned needs =
+        kByDamage | (row == std::end(kGroundsOfErrors) ? kByAnyFault : row->second);
+    const auto is_same = [&](const Unexplained& each) {
+        return each.client == client && each.error == error;
+    };
+    if (std::ranges::none_of(unexplained_, is_same) && !(needs & grounds_of(client)))
+        unexplained_.push_back({client, error, !failed, event.id, needs});
+}
+
+void ErrorsExplained::on_transaction(const model::TransactionStateChanged& fact,
+                                     const Events& event) {
+    TransactionalId& id = ids_[std::string(fact.transactional_id)];
+    if (fact.reason.starts_with("its producer started")) id.starts.push_back(event.id);
+    if (fact.reason == model::kTransactionTimeoutReason) {
+        // The coordinator's decision counts only if the timeout was due. The coordinator measures
+        // the time with its wall clock, which may differ from the clock of its predecessor.
+        const auto is_off = [](const NodeSetup& node) {
+            return node.clock_ahead != sim::Duration::zero() || node.clock_drift_ppb != 0;
+        };
+        const sim::Duration timeout = sim::Duration::milliseconds(fact.timeout_ms - 1);
+        if (!id.open_since || *id.open_since + timeout <= event.at ||
+            std::ranges::any_of(run_.setup().nodes, is_off))
+            id.timed_out = event.id;
+    }
+    if (fact.coordinator_epoch < id.coordinator_epoch) return;
+    id.coordinator_epoch = fact.coordinator_epoch;
+    if (fact.to == "Ongoing" && !id.open_since) id.open_since = event.at;
+    if (fact.to.starts_with("Complete")) id.open_since.reset();
+}
+
+unsigned ErrorsExplained::grounds_of(const std::string& client) const {
+    unsigned grounds = grounds_ | kByNothing;
+    const auto is_internal = [](const Loss& loss) { return loss.partition.starts_with("__"); };
+    if (run_.white_box().metadata_lost() ||
+        std::ranges::any_of(run_.losses().losses(), is_internal))
+        grounds |= kByDamage;
+    const ProducerSetup* producer = run_.setup().producer(client);
+    if (!producer || !started_.contains(client)) return grounds;
+    const std::string expiration =
+        run_.setup().value_of(KeyOwner::kBrokers, "", "transactional.id.expiration.ms");
+    if (run_.now().since_origin() >= sim::Duration::milliseconds(std::atoll(expiration.c_str())))
+        grounds |= kByExpiry;
+    const auto id = ids_.find(producer->transactional_id);
+    if (id == ids_.end()) return grounds;
+    // The first start is the producer's own. The second can also be a late copy of its request.
+    const std::vector<sim::EventId>& starts = id->second.starts;
+    const sim::EventId started = started_.at(client);
+    if (starts.end() - std::ranges::lower_bound(starts, started) > 1 ||
+        id->second.timed_out > started)
+        grounds |= kByFencing;
+    // Below transaction.version 2, a coordinator fences the producer even if it cannot write the
+    // abort. No event shows that, so it is enough that the coordinator had a reason.
+    const auto& open_since = id->second.open_since;
+    const auto is_rival = [&](const ProducerSetup& other) {
+        return &other != producer && other.transactional_id == producer->transactional_id &&
+               started_.contains(other.name);
+    };
+    if ((open_since && *open_since + producer->transaction_timeout <= run_.now()) ||
+        std::ranges::any_of(run_.setup().producers, is_rival))
+        grounds |= kByFencing;
+    return grounds;
+}
+
+void ErrorsExplained::finish(const std::vector<ClientError>& errors,
+                             std::vector<Findings>& all) const {
+    for (const Unexplained& each : unexplained_) {
+        const auto is_refusal = [&](const ClientError& error) {
+            return error.is_refusal && error.client == each.client && error.error == each.error;
+        };
+        if (std::ranges::any_of(errors, is_refusal)) continue;
+        std::vector<std::string_view> grounds;
+        for (std::size_t i = std::size(kNamesOfGrounds); i-- > 0;) {
+            if (each.needs >> i & 1) grounds.push_back(kNamesOfGrounds[i]);
+        }
+        PropertyVerdict told;
+        told.summary =
+            fmt::format("{} failed with {}, but nothing happened that can cause this error",
+                        each.client, each.error);
+        told.expected = fmt::format("one of these causes: {}", fmt::join(grounds, "; "));
+        told.observed = "none of them";
+        told.witness = {{each.event, "violated here"}};
+        Scope scope{.client = each.client};
+        const ConsumerSetup* consumer = run_.setup().consumer(each.client);
+        const ProducerSetup* producer = run_.setup().producer(each.client);
+        if (consumer && consumer->membership) scope.group = consumer->membership->group;
+        if (producer) scope.transactional_id = producer->transactional_id;
+        const Property property = !each.is_of_poll      ? Property::kTransactionProtocol
+                                  : scope.group.empty() ? Property::kConsumersCatchUp
+                                                        : Property::kGroupProtocol;
+        findings_of(property, all)
+            .violations.push_back(
+                {each.is_of_poll ? Anomaly::kConsumerBehind : Anomaly::kTransactionInvariant,
+                 std::move(scope), each.event, describe_as(std::move(told))});
+    }
+}
+
+}  // namespace assize::checkers

@@ -1,0 +1,156 @@
+#include "checkers/explain/sufficiency/sufficient_causes.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "checkers/core/witness.h"
+#include "checkers/properties/loss_witness.h"
+
+namespace assize::checkers {
+
+namespace {
+
+std::int64_t whole_ms(sim::Duration time) {
+    return time / sim::Duration::milliseconds(1);
+}
+
+/// Returns the time at which the applications stopped holding up a reader. Before that time, no
+/// subscriber of the topic was running, or a transaction was open that was older than the stall.
+sim::Instant start_of_reading(const Stall& stall, const OutageEvidence& evidence) {
+    const RunState& run = evidence.run;
+    const TimeSpan span = stall.wait.span;
+    sim::Instant start = sim::Instant::never();
+    for (const std::string& name : stall.processes) {
+        if (std::ranges::count(run.setup().consumer(name)->topics, stall.wait.topic) == 0) continue;
+        const auto& starts = run.processes().find(name).starts;
+        const auto next = std::ranges::lower_bound(starts, span.to);
+        if (next != starts.begin() && evidence.times.death_of(name, *std::prev(next)) >= span.to)
+            start = std::min(start, *std::prev(next));
+    }
+    for (const state::Transaction& each : run.ledger().transactions().all()) {
+        if (stall.reads_committed && evidence.times.of(each.began) <= span.from)
+            start = std::max(start, evidence.times.of(each.ended));
+    }
+    return std::clamp(start, span.from, span.to);
+}
+
+/// Returns the time that a group spent on the records of any partition during `span`.
+sim::Duration time_of_processing(const Stall& stall, TimeSpan span,
+                                 const OutageEvidence& evidence) {
+    const state::ReadSpans& spans = evidence.run.ledger().read_spans();
+    sim::Duration sum = sim::Duration::zero();
+    for (const state::ReadSpan& read : spans.all()) {
+        const std::string& name = spans.reader_name(read.reader);
+        if (!read.is_of_group() || std::ranges::count(stall.processes, name) == 0) continue;
+        const sim::Duration each = evidence.run.setup().consumer(name)->membership->processing;
+        const auto add = [&](sim::EventId event) {
+            const sim::Instant at = evidence.times.of(event);
+            if (span.from <= at + each && at <= span.to + each) sum += each;
+        };
+        for (const auto& record : read.processed) add(record.event);
+        for (const auto& record : read.transformed) add(record.event);
+    }
+    return sum;
+}
+
+}  // namespace
+
+std::function<void(PropertyVerdict&)> describe_as(PropertyVerdict told) {
+    return [told = std::move(told)](PropertyVerdict& verdict) {
+        verdict.summary = told.summary;
+        verdict.expected = told.expected;
+        verdict.observed = told.observed;
+        verdict.witness = told.witness;
+    };
+}
+
+Findings& findings_of(Property property, std::vector<Findings>& all) {
+    return *std::ranges::find(all, property, &Findings::property);
+}
+
+void SufficientCauses::add_to(Router& router) {
+    router.add(disturbances_);
+    router.add(errors_);
+    router.add(settings_);
+}
+
+void SufficientCauses::finish(const ClientErrors& errors, std::vector<Findings>& all) const {
+    const RunConfig& setup = evidence_.run.setup();
+    if (!setup.is_timing_known || !setup.sees_nodes || setup.has_real_clients) return;
+    if (errors_.has_unexplained()) errors_.finish(errors.summarize(evidence_), all);
+    Findings& findings = findings_of(Property::kTimeoutsEnforced, all);
+    settings_.finish(disturbances_, findings);
+    std::map<std::string, Allowance> allowances;
+    for (const Stall& stall : find_ended_stalls(evidence_)) {
+        const auto role = stall.is_of_reader ? Allowance::Role::kReader : Allowance::Role::kWriter;
+        const auto entry =
+            allowances.try_emplace(stall.wait.client, disturbances_, setup, role, stall.processes);
+        check(stall, entry.first->second, findings);
+    }
+}
+
+void SufficientCauses::check(const Stall& stall, const Allowance& allowance,
+                             Findings& findings) const {
+    TimeSpan span = stall.wait.span;
+    const sim::Duration usual = allowance.time_for(0);
+    if (allowance.longest_excess(span).length() <= usual) return;
+    if (stall.is_of_reader) span.from = start_of_reading(stall, evidence_);
+    const TimeSpan excess = allowance.longest_excess(span);
+    const sim::Duration busy =
+        stall.is_of_reader ? time_of_processing(stall, excess, evidence_) : sim::Duration::zero();
+    if (excess.length() <= usual + busy) return;
+
+    const ClientOutage& wait = stall.wait;
+    const sim::EventId ended = evidence_.times.first_at(wait.span.to);
+    PropertyVerdict told;
+    told.witness = {{evidence_.times.first_at(wait.span.from), "the stall begins"},
+                    {ended, "the stall ends"}};
+    std::string cause = "no fault explains that";
+    told.expected = fmt::format("a wait of at most {} ms", whole_ms(usual + busy));
+    const Allowance::Period* period = allowance.period_before(excess.to);
+    if (period && period->span.to > wait.span.from) {
+        const sim::Duration allowed = wait.length() - excess.length() + usual + busy;
+        cause = fmt::format("{} and the timeouts in force, such as {}, explain only {} ms",
+                            period->cause->name, allowance.timeout_for(period->steps, allowed),
+                            whole_ms(allowed));
+        told.expected = fmt::format("a wait of at most {} ms", whole_ms(allowed));
+    }
+    if (period) told.witness.push_back({period->cause->event, "the last possible cause"});
+    keep_few(told.witness);
+    told.summary = fmt::format("{} could not {} {} for {} ms, but {}", wait.client,
+                               stall.is_of_reader ? "read" : "write to", wait.partition,
+                               whole_ms(wait.length()), cause);
+    told.observed =
+        fmt::format("no progress from {} to {}", in_ms(wait.span.from), in_ms(wait.span.to));
+    Scope scope{.partition = wait.partition, .client = stall.processes.front()};
+    scope.group = stall.is_of_reader ? stall.group : "";
+    findings.violations.push_back(
+        {stall.is_of_reader ? Anomaly::kConsumerBehind : Anomaly::kLateSend, std::move(scope),
+         ended, describe_as(std::move(told))});
+}
+
+void SufficientCauses::explain(RunImpact& impact) const {
+    const RunConfig& setup = evidence_.run.setup();
+    for (auto* outage : {&impact.longest_write_outage, &impact.longest_read_outage}) {
+        if (!*outage || !(*outage)->cause.starts_with(kWaitWithoutState)) continue;
+        ClientOutage& wait = **outage;
+        std::vector processes{wait.client};
+        for (const ConsumerSetup& each : setup.consumers) {
+            if (each.membership && "group " + each.membership->group == wait.client)
+                processes.push_back(each.name);
+        }
+        const bool reads = outage == &impact.longest_read_outage;
+        const Allowance allowance(disturbances_, setup,
+                                  reads ? Allowance::Role::kReader : Allowance::Role::kWriter,
+                                  processes);
+        const Allowance::Period* period = allowance.period_before(wait.span.to);
+        if (!period || period->span.to < wait.span.to || period->calm >= wait.span.to) continue;
+        const sim::Duration rest = wait.span.to - std::max(period->calm, wait.span.from);
+        if (rest <= kNoticedWait) continue;
+        wait.cause += fmt::format("; the recovery took {} ms, which timeouts such as {} allow",
+                                  whole_ms(rest), allowance.timeout_for(period->steps, rest));
+    }
+}
+
+}  // namespace assize::checkers

@@ -29,6 +29,7 @@ assize_test(
   SOURCES
   explain/impact/outages_test.cpp
   explain/causes/causes_test.cpp
+  explain/sufficiency/sufficient_causes_test.cpp
   contract/contract_test.cpp
   check_test.cpp
   invariants/replication/compacted_epoch_test.cpp

@@ -28,9 +28,9 @@ constexpr std::pair<std::string_view, unsigned> kStepsOfFaults[] = {
 };
 
 struct TimeoutOfStep {
-    /// The owner of the key. The last four apply only with KRaft, with ZooKeeper, to a group with
-    /// classic members, and to a group with members of KIP-848.
-    enum Owner { kClient, kBroker, kKraft, kZooKeeper, kClassic, kModern };
+    /// The owner of the key. The last five apply only with KRaft, with ZooKeeper, to classic
+    /// members, to members of KIP-848, and to consumers that reset their position by a duration.
+    enum Owner { kClient, kBroker, kKraft, kZooKeeper, kClassic, kModern, kByDuration };
 
     unsigned step;  // 0 for a wait that needs no cause.
     Owner owner;
@@ -45,6 +45,8 @@ constexpr TimeoutOfStep kTimeoutsOfSteps[] = {
     {0, TimeoutOfStep::kClient, "retry.backoff.ms", 300},
     {0, TimeoutOfStep::kClient, "fetch.max.wait.ms", 200},
     {0, TimeoutOfStep::kBroker, "replica.fetch.wait.max.ms", 200},
+    // A lookup that finds no record is repeated only after this time (OffsetFetcher).
+    {0, TimeoutOfStep::kByDuration, "request.timeout.ms", 100},
     {Step::kReconnect, TimeoutOfStep::kClient, "reconnect.backoff.max.ms", 120},
     {Step::kHandover, TimeoutOfStep::kClient, "retry.backoff.max.ms", 120},
     {Step::kHandover, TimeoutOfStep::kBroker, "replica.fetch.backoff.ms", 100},
@@ -80,7 +82,7 @@ std::int64_t highest_value(const TimeoutOfStep& row, const RunConfig& setup,
         offer(KeyOwner::kProducer, name);
         offer(KeyOwner::kConsumer, name);
     }
-    if (row.owner != TimeoutOfStep::kClient) {
+    if (row.owner != TimeoutOfStep::kClient && row.owner != TimeoutOfStep::kByDuration) {
         offer(KeyOwner::kBrokers, "");
         for (const NodeSetup& node : setup.nodes) offer(KeyOwner::kBrokers, node.name);
     }
@@ -117,6 +119,8 @@ void Disturbances::on_event(const Events& event) {
         const bool leaves = died->death == sim::Death::kReturned &&
                             setup.value_of(KeyOwner::kConsumer, name, "group.instance.id").empty();
         add("the exit of", Step::kHandover | Step::kRebalance | (leaves ? 0u : Step::kEviction));
+    } else if (event.as<model::LogDirectoryFailed>()) {
+        add("a failed log directory of", Step::kEndless);
     } else if (rebalance) {
         if (rebalance->reason == model::kPollTimeoutReason) add("a late poll of", Step::kAllSteps);
     } else if (event.as<model::ProducerFailed>() || event.as<model::CallFailed>()) {
@@ -195,7 +199,9 @@ Allowance::Allowance(const Disturbances& disturbances, const RunConfig& setup, R
     std::set owners{kClient, kBroker, setup.has_zookeeper() ? kZooKeeper : kKraft};
     for (const std::string& name : processes) {
         const ConsumerSetup* consumer = setup.consumer(name);
-        if (role != Role::kReader || !consumer || !consumer->membership) continue;
+        if (role != Role::kReader || !consumer) continue;
+        if (consumer->resets_by_duration) owners.insert(kByDuration);
+        if (!consumer->membership) continue;
         const std::string protocol = setup.value_of(KeyOwner::kConsumer, name, "group.protocol");
         owners.insert(protocol == "consumer" ? kModern : kClassic);
     }

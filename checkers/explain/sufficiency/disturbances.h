@@ -40,7 +40,7 @@ class Disturbances {
 public:
     using Events = EventOf<sim::ProcessStarted, sim::ProcessDied, model::FaultBegan,
                            model::FaultEnded, model::BecameLeader, model::ControllerActivated,
-                           model::QuotaCharged, model::ClientRefused, model::LoginFailed,
+                           model::LogDirectoryFailed, model::QuotaCharged, model::ClientRefused, model::LoginFailed,
                            model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.

@@ -111,7 +111,7 @@ void SufficientCauses::check(const Stall& stall, const Allowance& allowance,
     const Allowance::Period* period = allowance.period_before(excess.to);
     if (period && period->span.to > wait.span.from) {
         const sim::Duration allowed = wait.length() - excess.length() + usual + busy;
-        cause = fmt::format("{} and the timeouts in force, such as {}, explain only {} ms",
+        cause = fmt::format("{} and the timeouts in force, such as {}, explain at most {} ms",
                             period->cause->name, allowance.timeout_for(period->steps, allowed),
                             whole_ms(allowed));
         told.expected = fmt::format("a wait of at most {} ms", whole_ms(allowed));

@@ -112,7 +112,7 @@ TEST(StallsExplained, an_orderly_shutdown_of_a_follower_does_not_explain_a_sessi
     trial.stall_write(9_s);
     EXPECT_EQ(trial.late(),
               "producer-1 could not write to orders-0 for 9000 ms, but the shutdown of broker-3 "
-              "and the timeouts in force, such as reconnect.backoff.max.ms=1000, explain only "
+              "and the timeouts in force, such as reconnect.backoff.max.ms=1000, explain at most "
               "2200 ms");
 }
 

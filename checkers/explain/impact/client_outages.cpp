@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <map>
 #include <string>
@@ -169,20 +170,23 @@ private:
         return "";
     }
 
-    /// Explains a wait that a producer spent mostly on one request to an unresponsive leader. The
+    /// Explains a wait that a client spent mostly on one request to an unresponsive leader. The
     /// request must have timed out after `since`. Returns an empty string for any other wait.
-    std::string request_timeout_of(const ClientOutage& wait, sim::Instant since) const {
+    std::string request_timeout_of(const std::string& process, const ClientOutage& wait,
+                                   sim::Instant since) const {
         const ProducerSetup* producer = run.setup().producer(wait.client);
-        if (!producer) return "";
+        const std::string of_consumer =
+            run.setup().value_of(KeyOwner::kConsumer, process, "request.timeout.ms");
+        const sim::Duration timeout =
+            producer ? producer->request_timeout
+                     : sim::Duration::milliseconds(std::atoll(of_consumer.c_str()));
         for (const std::int32_t leader : leaders_of(wait)) {
             const std::string name = run.setup().node_name(leader);
-            const auto at = times.last_timeout(producer->name, name, {since, wait.span.to});
-            if (!at ||
-                std::min(*at - wait.span.from, producer->request_timeout) * 2 < wait.length())
-                continue;
+            const auto at = times.last_timeout(process, name, {since, wait.span.to});
+            if (!at || std::min(*at - wait.span.from, timeout) * 2 < wait.length()) continue;
             return fmt::format(
-                "{} waited for a response from {} until request.timeout.ms={} had passed",
-                producer->name, name, producer->request_timeout / sim::Duration::milliseconds(1));
+                "{} waited for a response from {} until request.timeout.ms={} had passed", process,
+                name, timeout / sim::Duration::milliseconds(1));
         }
         return "";
     }
@@ -215,14 +219,18 @@ private:
             const bool is_partial = shared * 4 < wait.length() * 3;
             wait.cause = fmt::format("{}{}, because {}", most->what,
                                      is_partial ? " for a part of that time" : "", most->cause);
-            const std::string timeout = request_timeout_of(wait, most->longest.to + kNoticedWait);
-            if (!timeout.empty()) wait.cause += "; " + timeout;
+            const std::string timeout =
+                request_timeout_of(wait.client, wait, most->longest.to + kNoticedWait);
+            if (!timeout.empty() && !client.is_reader) wait.cause += "; " + timeout;
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
         } else if (is_deleted(wait)) {
             wait.cause = wait.partition + " was deleted";
         } else if (follows_fault && wait.length() > client.busy_for) {
-            const std::string timeout = request_timeout_of(wait, wait.span.from);
+            std::string timeout;
+            for (const std::string& name : client.processes) {
+                if (timeout.empty()) timeout = request_timeout_of(name, wait, wait.span.from);
+            }
             wait.cause = timeout.empty() ? std::string(kWaitWithoutState) + faults.during(wait.span)
                                          : timeout + "," + faults.during(wait.span);
         }

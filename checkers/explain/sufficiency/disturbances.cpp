@@ -97,6 +97,7 @@ void Disturbances::on_event(const Events& event) {
         if (faults_.contains(ended->fault)) all_[faults_.at(ended->fault)].span.to = event.at;
         return;
     }
+    if (event.as<model::IsrCommitted>()) return on_isr_change(event.at);
     const auto* charged = event.as<model::QuotaCharged>();
     if (!event.emitter || (charged && charged->throttle == sim::Duration::zero())) return;
     const RunConfig& setup = evidence_.run.setup();
@@ -113,6 +114,11 @@ void Disturbances::on_event(const Events& event) {
         if (leads->leader_epoch.value() > 0) add("a leader change to", Step::kHandover);
     } else if (event.as<sim::ProcessStarted>()) {
         add("the start of", Step::kReconnect | (setup.is_node(name) ? 0u : Step::kRebalance));
+        if (!setup.is_node(name) || evidence_.run.processes().find(name).deaths.empty()) return;
+        // The high watermark waits for a follower outside the ISR that was caught up recently.
+        // Source: Kafka, Partition.maybeIncrementLeaderHW.
+        all_.back().span.to = event.at + setup.cluster.replica_lag_time_max;
+        catching_up_[name] = all_.size() - 1;
     } else if (died && setup.is_node(name)) {
         add("the exit of", stopping_.erase(name) > 0 ? Step::kReconnect : Step::kEndless);
     } else if (died) {
@@ -162,6 +168,22 @@ void Disturbances::on_fault(const model::FaultBegan& fault, const Events& event)
     if (found.steps == 0) return;
     faults_[fault.fault] = all_.size();
     all_.push_back(std::move(found));
+}
+
+void Disturbances::on_isr_change(sim::Instant at) {
+    std::erase_if(catching_up_, [&](const auto& entry) {
+        const auto is_it = [&](std::int32_t broker) {
+            return evidence_.run.setup().node_name(broker) == entry.first;
+        };
+        for (const auto& [id, partition] : evidence_.outages.partitions()) {
+            const Outages::State& state = partition.states.back();
+            if (std::ranges::any_of(state.replicas, is_it) &&
+                std::ranges::none_of(state.isr, is_it))
+                return false;
+        }
+        all_[entry.second].span.to = std::min(all_[entry.second].span.to, at);
+        return true;
+    });
 }
 
 /// Returns true if all nodes are running, and the quorum and all partitions can work without
@@ -226,7 +248,7 @@ Allowance::Allowance(const Disturbances& disturbances, const RunConfig& setup, R
 /// `healed` is the time at which this disturbance and all earlier ones have ended.
 void Allowance::add(const Disturbance& next, sim::Instant healed) {
     if (periods_.empty() || periods_.back().span.to < next.span.from) {
-        periods_.push_back({{next.span.from, next.span.from}, next.span.from, 0, &next});
+        periods_.push_back({{next.span.from, next.span.from}, 0, &next});
     }
     Period& period = periods_.back();
     // A disturbance can interrupt the orderly recovery from another disturbance. For example, a
@@ -238,13 +260,13 @@ void Allowance::add(const Disturbance& next, sim::Instant healed) {
         period.steps |= Step::kEviction;
     period.steps |= next.steps;
     if (!had_fault || !next.action.empty()) period.cause = &next;
-    period.calm = period.steps == Step::kEndless  ? sim::Instant::never()
-                  : period.steps & Step::kSilence ? healed
-                                                  : next.span.from;
+    const sim::Instant calm = period.steps == Step::kEndless  ? sim::Instant::never()
+                              : period.steps & Step::kSilence ? healed
+                              : next.action.empty()           ? next.span.to
+                                                              : next.span.from;
     // A mild disturbance at the end of a period does not start all of its timeouts again.
     const bool is_echo = next.action.empty() && period.steps == both && !(both & Step::kSilence);
-    period.span.to =
-        std::max(period.span.to, period.calm + time_for(is_echo ? next.steps : period.steps));
+    period.span.to = std::max(period.span.to, calm + time_for(is_echo ? next.steps : period.steps));
 }
 
 TimeSpan Allowance::longest_excess(TimeSpan span) const {

@@ -39,8 +39,9 @@ struct Disturbance {
 class Disturbances {
 public:
     using Events = EventOf<sim::ProcessStarted, sim::ProcessDied, model::FaultBegan,
-                           model::FaultEnded, model::BecameLeader, model::ControllerActivated,
-                           model::LogDirectoryFailed, model::QuotaCharged, model::ClientRefused, model::LoginFailed,
+                           model::FaultEnded, model::BecameLeader, model::IsrCommitted,
+                           model::ControllerActivated, model::LogDirectoryFailed,
+                           model::QuotaCharged, model::ClientRefused, model::LoginFailed,
                            model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.
@@ -51,12 +52,15 @@ public:
 
 private:
     void on_fault(const model::FaultBegan& fault, const Events& event);
+    void on_isr_change(sim::Instant at);
     bool can_spare(const std::string& node) const;
 
     const OutageEvidence evidence_;
     std::vector<Disturbance> all_;
     std::map<std::int64_t, std::size_t> faults_;   // Indexes into `all_`, by the fault's number.
     std::set<std::string, std::less<>> stopping_;  // The processes that a fault is about to end.
+    /// The restarts of the brokers that are not in all their ISRs yet, as indexes into `all_`.
+    std::map<std::string, std::size_t> catching_up_;
     std::string controller_;
     bool has_reassigned_ = false;
     bool has_refused_ = false;
@@ -67,8 +71,7 @@ class Allowance {
 public:
     /// A series of disturbances, each of which began before the recovery from the others was due.
     struct Period {
-        TimeSpan span;      // Ends when the recovery is due.
-        sim::Instant calm;  // The start of the recovery.
+        TimeSpan span;  // Ends when the recovery is due.
         unsigned steps;
         const Disturbance* cause;  // The last fault, or the last disturbance if none is a fault.
     };

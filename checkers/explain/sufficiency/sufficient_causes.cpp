@@ -145,9 +145,10 @@ void SufficientCauses::explain(RunImpact& impact) const {
                                   reads ? Allowance::Role::kReader : Allowance::Role::kWriter,
                                   processes);
         const Allowance::Period* period = allowance.period_before(wait.span.to);
-        if (!period || period->span.to < wait.span.to || period->calm >= wait.span.to) continue;
-        const sim::Duration rest = wait.span.to - std::max(period->calm, wait.span.from);
-        if (rest <= kNoticedWait) continue;
+        // After a silence, so many timeouts may have expired that naming one would be a guess.
+        if (!period || period->span.to < wait.span.to || (period->steps & Disturbance::kSilence))
+            continue;
+        const sim::Duration rest = wait.span.to - std::max(period->span.from, wait.span.from);
         wait.cause += fmt::format("; the recovery took {} ms, which timeouts such as {} allow",
                                   whole_ms(rest), allowance.timeout_for(period->steps, rest));
     }

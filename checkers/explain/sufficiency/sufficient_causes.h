@@ -99,7 +99,7 @@ public:
     /// Adds the violations to the findings of the guarantees that they belong to.
     /// Requires: The ledger is final.
     void finish(const ClientErrors& errors, std::vector<Findings>& all) const;
-    /// Names the fault or the timeout that accounts for the length of an outage, if the state of
+    /// Names the timeout that accounts for the length of an outage, if the state of
     /// the cluster does not explain the outage.
     void explain(RunImpact& impact) const;
 

@@ -145,6 +145,26 @@ TEST(StallsExplained, a_network_fault_explains_its_own_length_and_the_timeouts_a
     }
 }
 
+TEST(StallsExplained, a_follower_that_has_restarted_may_hold_up_writes_until_it_is_in_sync) {
+    for (const bool is_in_sync : {false, true}) {
+        CalmTrial trial;
+        trial.fault("shut_down", "broker-3");
+        trial.crash("broker-3");
+        trial.start("broker-3");
+        if (is_in_sync) {
+            using model::BrokerId;
+            trial.tell("broker-1", model::IsrCommitted{BrokerId(1),
+                                                       ToldTrial::kTopicId,
+                                                       model::LeaderEpoch(0),
+                                                       model::PartitionEpoch(2),
+                                                       {BrokerId(1), BrokerId(2), BrokerId(3)},
+                                                       model::IsrSource::kAlterPartition});
+        }
+        trial.stall_write(9_s);
+        EXPECT_EQ(trial.late().empty(), !is_in_sync);
+    }
+}
+
 TEST(StallsExplained, the_fault_of_another_client_explains_nothing) {
     CalmTrial trial;
     trial.fault("crash", "consumer-1");
@@ -175,12 +195,11 @@ TEST(StallsExplained, nothing_is_checked_with_real_clients_or_a_slow_network) {
 
 TEST(StallsExplained, the_cause_of_an_outage_names_a_timeout_that_is_long_enough) {
     CalmTrial trial;
-    trial.fault("cut", "broker-1");
-    trial.end_fault();
-    trial.stall_write(30_s);
+    trial.fault("crash", "broker-3");
+    trial.stall_write(9_s);
     EXPECT_EQ(trial.finish().run_impact.longest_write_outage.value().cause,
-              "the wait occurred after a network partition; the recovery took 30000 ms, which "
-              "timeouts such as request.timeout.ms=30000 allow");
+              "the wait occurred during the crash of broker-3; the recovery took 9000 ms, which "
+              "timeouts such as broker.session.timeout.ms=9000 allow");
 }
 
 TEST(ErrorsExplained, a_crash_of_a_broker_does_not_fence_a_producer) {

@@ -14,17 +14,15 @@ namespace assize::checkers {
 
 namespace {
 
-using Step = Disturbance::Step;
-
 /// The recovery that each fault may need. All other faults may need all steps, and so does a fault
 /// of a node that the cluster cannot spare. A change of a leader is a disturbance of its own.
 constexpr std::pair<std::string_view, unsigned> kStepsOfFaults[] = {
     {"read_offsets elect_leader", 0},
-    {"shut_down", Step::kReconnect},
-    {"reassign", Step::kReconnect | Step::kHandover},
-    {"crash", Step::kReconnect | Step::kHandover | Step::kFencing},
+    {"shut_down", Disturbance::kReconnect},
+    {"reassign", Disturbance::kReconnect | Disturbance::kHandover},
+    {"crash", Disturbance::kReconnect | Disturbance::kHandover | Disturbance::kFencing},
     {"disk disk_full rot_log wipe corrupt clock_jump clock_drift delete_topic slow_processing",
-     Step::kEndless},
+     Disturbance::kEndless},
 };
 
 struct TimeoutOfStep {
@@ -47,28 +45,29 @@ constexpr TimeoutOfStep kTimeoutsOfSteps[] = {
     {0, TimeoutOfStep::kBroker, "replica.fetch.wait.max.ms", 200},
     // A lookup that finds no record is repeated only after this time (OffsetFetcher).
     {0, TimeoutOfStep::kByDuration, "request.timeout.ms", 100},
-    {Step::kReconnect, TimeoutOfStep::kClient, "reconnect.backoff.max.ms", 120},
-    {Step::kHandover, TimeoutOfStep::kClient, "retry.backoff.max.ms", 120},
-    {Step::kHandover, TimeoutOfStep::kBroker, "replica.fetch.backoff.ms", 100},
-    {Step::kFencing, TimeoutOfStep::kKraft, "broker.session.timeout.ms", 125},
-    {Step::kFencing, TimeoutOfStep::kZooKeeper, "zookeeper.session.timeout.ms", 150},
-    {Step::kElection, TimeoutOfStep::kKraft, "controller.quorum.fetch.timeout.ms", 200},
-    {Step::kElection, TimeoutOfStep::kKraft, "controller.quorum.election.timeout.ms", 600},
-    {Step::kElection, TimeoutOfStep::kZooKeeper, "controlled.shutdown.retry.backoff.ms", 100},
-    {Step::kRebalance, TimeoutOfStep::kClassic, "heartbeat.interval.ms", 200},
-    {Step::kRebalance, TimeoutOfStep::kClassic, "group.initial.rebalance.delay.ms", 200},
-    {Step::kRebalance, TimeoutOfStep::kModern, "group.consumer.heartbeat.interval.ms", 300},
-    {Step::kRebalance, TimeoutOfStep::kModern, "group.consumer.assignment.interval.ms", 100},
-    {Step::kEviction, TimeoutOfStep::kClassic, "session.timeout.ms", 200},
-    {Step::kEviction, TimeoutOfStep::kModern, "group.consumer.session.timeout.ms", 200},
-    {Step::kEviction, TimeoutOfStep::kClient, "transaction.timeout.ms", 125},
-    {Step::kSilence, TimeoutOfStep::kClient, "request.timeout.ms", 200},
-    {Step::kSilence, TimeoutOfStep::kClient, "metadata.max.age.ms", 100},
-    {Step::kSilence, TimeoutOfStep::kClient, "max.poll.interval.ms", 100},
-    {Step::kSilence, TimeoutOfStep::kBroker, "socket.connection.setup.timeout.max.ms", 120},
-    {Step::kSilence, TimeoutOfStep::kBroker, "replica.lag.time.max.ms", 150},
-    {Step::kSilence, TimeoutOfStep::kBroker, "replica.socket.timeout.ms", 100},
-    {Step::kSilence, TimeoutOfStep::kZooKeeper, "controller.socket.timeout.ms", 100},
+    {Disturbance::kReconnect, TimeoutOfStep::kClient, "reconnect.backoff.max.ms", 120},
+    {Disturbance::kHandover, TimeoutOfStep::kClient, "retry.backoff.max.ms", 120},
+    {Disturbance::kHandover, TimeoutOfStep::kBroker, "replica.fetch.backoff.ms", 100},
+    {Disturbance::kFencing, TimeoutOfStep::kKraft, "broker.session.timeout.ms", 125},
+    {Disturbance::kFencing, TimeoutOfStep::kZooKeeper, "zookeeper.session.timeout.ms", 150},
+    {Disturbance::kElection, TimeoutOfStep::kKraft, "controller.quorum.fetch.timeout.ms", 200},
+    {Disturbance::kElection, TimeoutOfStep::kKraft, "controller.quorum.election.timeout.ms", 600},
+    {Disturbance::kElection, TimeoutOfStep::kZooKeeper, "controlled.shutdown.retry.backoff.ms",
+     100},
+    {Disturbance::kRebalance, TimeoutOfStep::kClassic, "heartbeat.interval.ms", 200},
+    {Disturbance::kRebalance, TimeoutOfStep::kClassic, "group.initial.rebalance.delay.ms", 200},
+    {Disturbance::kRebalance, TimeoutOfStep::kModern, "group.consumer.heartbeat.interval.ms", 300},
+    {Disturbance::kRebalance, TimeoutOfStep::kModern, "group.consumer.assignment.interval.ms", 100},
+    {Disturbance::kEviction, TimeoutOfStep::kClassic, "session.timeout.ms", 200},
+    {Disturbance::kEviction, TimeoutOfStep::kModern, "group.consumer.session.timeout.ms", 200},
+    {Disturbance::kEviction, TimeoutOfStep::kClient, "transaction.timeout.ms", 125},
+    {Disturbance::kSilence, TimeoutOfStep::kClient, "request.timeout.ms", 200},
+    {Disturbance::kSilence, TimeoutOfStep::kClient, "metadata.max.age.ms", 100},
+    {Disturbance::kSilence, TimeoutOfStep::kClient, "max.poll.interval.ms", 100},
+    {Disturbance::kSilence, TimeoutOfStep::kBroker, "socket.connection.setup.timeout.max.ms", 120},
+    {Disturbance::kSilence, TimeoutOfStep::kBroker, "replica.lag.time.max.ms", 150},
+    {Disturbance::kSilence, TimeoutOfStep::kBroker, "replica.socket.timeout.ms", 100},
+    {Disturbance::kSilence, TimeoutOfStep::kZooKeeper, "controller.socket.timeout.ms", 100},
 };
 
 /// Returns the highest value of a key in milliseconds, among the given clients and all nodes.
@@ -76,7 +75,8 @@ std::int64_t highest_value(const TimeoutOfStep& row, const RunConfig& setup,
                            const std::vector<std::string>& clients) {
     std::int64_t most = 0;
     const auto offer = [&](KeyOwner owner, std::string_view name) {
-        most = std::max<std::int64_t>(most, atoll(setup.value_of(owner, name, row.key).c_str()));
+        most =
+            std::max<std::int64_t>(most, std::atoll(setup.value_of(owner, name, row.key).c_str()));
     };
     for (const std::string& name : clients) {
         offer(KeyOwner::kProducer, name);
@@ -104,38 +104,42 @@ void Disturbances::on_event(const Events& event) {
     const std::string name(evidence_.run.trace().name(event.emitter->process));
     const auto add = [&](const std::string& what, unsigned steps) {
         all_.push_back({{event.at, event.at}, event.id, what + " " + name, steps});
-        if (!setup.is_node(name) && steps != Step::kEndless) all_.back().clients = {name};
+        if (!setup.is_node(name) && steps != Disturbance::kEndless) all_.back().clients = {name};
     };
     const auto* died = event.as<sim::ProcessDied>();
     const auto* rebalance = event.as<model::ConsumerRebalanceBegan>();
     if (event.as<model::ControllerActivated>()) {
         controller_ = name;
     } else if (const auto* leads = event.as<model::BecameLeader>()) {
-        if (leads->leader_epoch.value() > 0) add("a leader change to", Step::kHandover);
+        if (leads->leader_epoch.value() > 0) add("a leader change to", Disturbance::kHandover);
     } else if (event.as<sim::ProcessStarted>()) {
-        add("the start of", Step::kReconnect | (setup.is_node(name) ? 0u : Step::kRebalance));
+        add("the start of",
+            Disturbance::kReconnect | (setup.is_node(name) ? 0u : Disturbance::kRebalance));
         if (!setup.is_node(name) || evidence_.run.processes().find(name).deaths.empty()) return;
         // The high watermark waits for a follower outside the ISR that was caught up recently.
         // Source: Kafka, Partition.maybeIncrementLeaderHW.
         all_.back().span.to = event.at + setup.cluster.replica_lag_time_max;
         catching_up_[name] = all_.size() - 1;
     } else if (died && setup.is_node(name)) {
-        add("the exit of", stopping_.erase(name) > 0 ? Step::kReconnect : Step::kEndless);
+        add("the exit of",
+            stopping_.erase(name) > 0 ? Disturbance::kReconnect : Disturbance::kEndless);
     } else if (died) {
         const bool leaves = died->death == sim::Death::kReturned &&
                             setup.value_of(KeyOwner::kConsumer, name, "group.instance.id").empty();
-        add("the exit of", Step::kHandover | Step::kRebalance | (leaves ? 0u : Step::kEviction));
+        add("the exit of", Disturbance::kHandover | Disturbance::kRebalance |
+                               (leaves ? 0u : Disturbance::kEviction));
     } else if (event.as<model::LogDirectoryFailed>()) {
-        add("a failed log directory of", Step::kEndless);
+        add("a failed log directory of", Disturbance::kEndless);
     } else if (rebalance) {
-        if (rebalance->reason == model::kPollTimeoutReason) add("a late poll of", Step::kAllSteps);
+        if (rebalance->reason == model::kPollTimeoutReason)
+            add("a late poll of", Disturbance::kAllSteps);
     } else if (event.as<model::ProducerFailed>() || event.as<model::CallFailed>()) {
         // A timeout is the result of a stall, so it must not count as the cause of that stall.
         const auto* failed = event.as<model::ProducerFailed>();
         if (failed ? failed->fatal : event.as<model::CallFailed>()->error != "REQUEST_TIMED_OUT")
-            add("an error of", failed ? Step::kEndless : Step::kAllSteps);
+            add("an error of", failed ? Disturbance::kEndless : Disturbance::kAllSteps);
     } else if (!std::exchange(has_refused_, true)) {
-        add("a quota or a denied access at", Step::kEndless);
+        add("a quota or a denied access at", Disturbance::kEndless);
     }
 }
 
@@ -147,7 +151,7 @@ void Disturbances::on_fault(const model::FaultBegan& fault, const Events& event)
     Disturbance found{{event.at, sim::Instant::never()},
                       event.id,
                       name_of_fault(fault),
-                      row == std::end(kStepsOfFaults) ? Step::kAllSteps : row->second};
+                      row == std::end(kStepsOfFaults) ? Disturbance::kAllSteps : row->second};
     found.action = fault.action;
     const auto targets = names_in(fault.targets);
     const bool is_stop = fault.action == "shut_down" || fault.action == "crash";
@@ -159,10 +163,10 @@ void Disturbances::on_fault(const model::FaultBegan& fault, const Events& event)
     } else if (is_stop || fault.action == "reassign") {
         const bool is_orderly =
             setup.value_of(KeyOwner::kBrokers, "", "controlled.shutdown.enable") != "false";
-        if (is_stop && !is_orderly) found.steps |= Step::kHandover | Step::kFencing;
+        if (is_stop && !is_orderly) found.steps |= Disturbance::kHandover | Disturbance::kFencing;
         if (is_stop && fault.targets == controller_)
-            found.steps |= Step::kHandover | Step::kFencing | Step::kElection;
-        if (!can_spare(is_stop ? fault.targets : "")) found.steps = Step::kAllSteps;
+            found.steps |= Disturbance::kHandover | Disturbance::kFencing | Disturbance::kElection;
+        if (!can_spare(is_stop ? fault.targets : "")) found.steps = Disturbance::kAllSteps;
         has_reassigned_ |= !is_stop;
     }
     if (found.steps == 0) return;
@@ -254,18 +258,19 @@ void Allowance::add(const Disturbance& next, sim::Instant healed) {
     // A disturbance can interrupt the orderly recovery from another disturbance. For example, a
     // member loses its id if the coordinator moves while the member joins.
     const bool had_fault = period.steps != 0 && !period.cause->action.empty();
-    if (had_fault && !next.action.empty()) period.steps |= Step::kAllSteps;
+    if (had_fault && !next.action.empty()) period.steps |= Disturbance::kAllSteps;
     const unsigned both = period.steps | next.steps;
-    if (period.steps != 0 && (both & Step::kRebalance) && (both & Step::kHandover))
-        period.steps |= Step::kEviction;
+    if (period.steps != 0 && (both & Disturbance::kRebalance) && (both & Disturbance::kHandover))
+        period.steps |= Disturbance::kEviction;
     period.steps |= next.steps;
     if (!had_fault || !next.action.empty()) period.cause = &next;
-    const sim::Instant calm = period.steps == Step::kEndless  ? sim::Instant::never()
-                              : period.steps & Step::kSilence ? healed
-                              : next.action.empty()           ? next.span.to
-                                                              : next.span.from;
+    const sim::Instant calm = period.steps == Disturbance::kEndless  ? sim::Instant::never()
+                              : period.steps & Disturbance::kSilence ? healed
+                              : next.action.empty()                  ? next.span.to
+                                                                     : next.span.from;
     // A mild disturbance at the end of a period does not start all of its timeouts again.
-    const bool is_echo = next.action.empty() && period.steps == both && !(both & Step::kSilence);
+    const bool is_echo =
+        next.action.empty() && period.steps == both && !(both & Disturbance::kSilence);
     period.span.to = std::max(period.span.to, calm + time_for(is_echo ? next.steps : period.steps));
 }
 

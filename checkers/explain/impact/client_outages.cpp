@@ -269,6 +269,25 @@ void add_send(ClientWaits& waits, const state::Send& send, const state::Send& be
                     end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
 }
 
+/// Like add_send(), but counts only the time in which the producer waits for the cluster. Each
+/// result other than a timeout is progress, because the application itself may abort its sends.
+void add_pending_send(ClientWaits& waits, const state::Send& send, const std::string& producer,
+                      const OutageEvidence& evidence) {
+    const state::Ledger& ledger = evidence.run.ledger();
+    const auto add = [&](sim::EventId began, sim::EventId ended, bool is_progress) {
+        const sim::Instant end = end_of_wait(evidence, producer, began, ended);
+        waits.add_wait({evidence.times.of(began), end});
+        if (is_progress) waits.add_progress(end);
+    };
+    const bool has_timed_out =
+        send.error != state::kNoNumber && ledger.word(send.error) == "REQUEST_TIMED_OUT";
+    add(send.invoked, send.ended, send.has_ended && !has_timed_out);
+    if (send.transaction == state::kNoNumber) return;
+    const auto& transaction = ledger.transactions().all()[send.transaction];
+    if (transaction.end_began != state::kNoEvent)
+        add(transaction.end_began, transaction.ended, transaction.ended != state::kNoEvent);
+}
+
 /// Returns the time from which the client could receive a record. Returns std::nullopt if the
 /// record was not acknowledged.
 std::optional<sim::Instant> due_at(state::SendRef ref, const WaitingClient& client,
@@ -384,7 +403,11 @@ void offer_writes(LongestStall& stall, const OutageEvidence& evidence, Waits cou
                                       .try_emplace({send.incarnation, send.topic, partition},
                                                    ClientWaits(counted), state::Send())
                                       .first->second;
-            add_send(waits, send, std::exchange(last, send), name, evidence);
+            if (stall.ended) {
+                add_pending_send(waits, send, name, evidence);
+            } else {
+                add_send(waits, send, std::exchange(last, send), name, evidence);
+            }
         }
         // Sends without a known partition are sorted last. They are measured together with all
         // other sends to the same topic.

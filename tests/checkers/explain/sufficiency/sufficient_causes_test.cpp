@@ -165,6 +165,17 @@ TEST(StallsExplained, a_follower_that_has_restarted_may_hold_up_writes_until_it_
     }
 }
 
+TEST(StallsExplained, sends_that_the_application_aborts_are_no_stall) {
+    CalmTrial trial;
+    for (std::int64_t send = 1; send <= 9; ++send) {
+        trial.invoke(send);
+        trial.wait(500_ms);
+        trial.end_send(send, std::nullopt, model::SendOutcome::kFail, "TRANSACTION_ABORTABLE");
+    }
+    trial.write(0);
+    EXPECT_EQ(trial.late(), "");
+}
+
 TEST(StallsExplained, the_fault_of_another_client_explains_nothing) {
     CalmTrial trial;
     trial.fault("crash", "consumer-1");

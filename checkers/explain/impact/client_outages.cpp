@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <iterator>
 #include <map>
 #include <string>
@@ -73,6 +74,7 @@ struct WaitingClient {
     /// The time that the application needs to process the records of one poll().
     sim::Duration busy_for = sim::Duration::zero();
     bool is_real = false;
+    bool is_reader = false;
 };
 
 /// Keeps the longest stall that counts as an outage.
@@ -90,6 +92,12 @@ public:
             if (longest && span.length() <= longest->length()) continue;
             ClientOutage outage{span, client.name, std::string(topic),
                                 std::string(partition.empty() ? topic : partition), ""};
+            if (ended) {
+                if (waits.progress.empty() || waits.progress.back() < span.to) continue;
+                ended->push_back({std::move(outage), client.processes, client.is_reader,
+                                  client.reads_committed, client.subject});
+                continue;
+            }
             explain(outage, client);
             if (outage.cause.empty() && counted_ == Waits::kNoticed) continue;
             // If the client only waited for its own application, report an outage of length zero.
@@ -101,6 +109,8 @@ public:
     }
 
     std::optional<ClientOutage> longest;
+    /// If this list is set, offer() adds all stalls that ended to it, and leaves `longest` empty.
+    std::optional<std::vector<Stall>> ended;
 
 private:
     static bool holds_up(const OutageTime& time, const WaitingClient& client,
@@ -160,20 +170,23 @@ private:
         return "";
     }
 
-    /// Explains a wait that a producer spent mostly on one request to an unresponsive leader. The
+    /// Explains a wait that a client spent mostly on one request to an unresponsive leader. The
     /// request must have timed out after `since`. Returns an empty string for any other wait.
-    std::string request_timeout_of(const ClientOutage& wait, sim::Instant since) const {
+    std::string request_timeout_of(const std::string& process, const ClientOutage& wait,
+                                   sim::Instant since) const {
         const ProducerSetup* producer = run.setup().producer(wait.client);
-        if (!producer) return "";
+        const std::string of_consumer =
+            run.setup().value_of(KeyOwner::kConsumer, process, "request.timeout.ms");
+        const sim::Duration timeout =
+            producer ? producer->request_timeout
+                     : sim::Duration::milliseconds(std::atoll(of_consumer.c_str()));
         for (const std::int32_t leader : leaders_of(wait)) {
             const std::string name = run.setup().node_name(leader);
-            const auto at = times.last_timeout(producer->name, name, {since, wait.span.to});
-            if (!at ||
-                std::min(*at - wait.span.from, producer->request_timeout) * 2 < wait.length())
-                continue;
+            const auto at = times.last_timeout(process, name, {since, wait.span.to});
+            if (!at || std::min(*at - wait.span.from, timeout) * 2 < wait.length()) continue;
             return fmt::format(
-                "{} waited for a response from {} until request.timeout.ms={} had passed",
-                producer->name, name, producer->request_timeout / sim::Duration::milliseconds(1));
+                "{} waited for a response from {} until request.timeout.ms={} had passed", process,
+                name, timeout / sim::Duration::milliseconds(1));
         }
         return "";
     }
@@ -206,15 +219,19 @@ private:
             const bool is_partial = shared * 4 < wait.length() * 3;
             wait.cause = fmt::format("{}{}, because {}", most->what,
                                      is_partial ? " for a part of that time" : "", most->cause);
-            const std::string timeout = request_timeout_of(wait, most->longest.to + kNoticedWait);
-            if (!timeout.empty()) wait.cause += "; " + timeout;
+            const std::string timeout =
+                request_timeout_of(wait.client, wait, most->longest.to + kNoticedWait);
+            if (!timeout.empty() && !client.is_reader) wait.cause += "; " + timeout;
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
         } else if (is_deleted(wait)) {
             wait.cause = wait.partition + " was deleted";
         } else if (follows_fault && wait.length() > client.busy_for) {
-            const std::string timeout = request_timeout_of(wait, wait.span.from);
-            wait.cause = timeout.empty() ? "the wait occurred" + faults.during(wait.span)
+            std::string timeout;
+            for (const std::string& name : client.processes) {
+                if (timeout.empty()) timeout = request_timeout_of(name, wait, wait.span.from);
+            }
+            wait.cause = timeout.empty() ? std::string(kWaitWithoutState) + faults.during(wait.span)
                                          : timeout + "," + faults.during(wait.span);
         }
     }
@@ -250,6 +267,25 @@ void add_send(ClientWaits& waits, const state::Send& send, const state::Send& be
     if (transaction.end_began == state::kNoEvent) return;
     waits.add_wait({times.of(transaction.end_began),
                     end_of_wait(evidence, producer, transaction.end_began, transaction.ended)});
+}
+
+/// Like add_send(), but counts only the time in which the producer waits for the cluster. Each
+/// result other than a timeout is progress, because the application itself may abort its sends.
+void add_pending_send(ClientWaits& waits, const state::Send& send, const std::string& producer,
+                      const OutageEvidence& evidence) {
+    const state::Ledger& ledger = evidence.run.ledger();
+    const auto add = [&](sim::EventId began, sim::EventId ended, bool is_progress) {
+        const sim::Instant end = end_of_wait(evidence, producer, began, ended);
+        waits.add_wait({evidence.times.of(began), end});
+        if (is_progress) waits.add_progress(end);
+    };
+    const bool has_timed_out =
+        send.error != state::kNoNumber && ledger.word(send.error) == "REQUEST_TIMED_OUT";
+    add(send.invoked, send.ended, send.has_ended && !has_timed_out);
+    if (send.transaction == state::kNoNumber) return;
+    const auto& transaction = ledger.transactions().all()[send.transaction];
+    if (transaction.end_began != state::kNoEvent)
+        add(transaction.end_began, transaction.ended, transaction.ended != state::kNoEvent);
 }
 
 /// Returns the time from which the client could receive a record. Returns std::nullopt if the
@@ -342,13 +378,8 @@ ClientWaits waits_of_reader(const WaitingClient& client, std::uint32_t partition
     return found;
 }
 
-}  // namespace
-
-std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
-                                                 const std::vector<OutageTime>& times,
-                                                 Waits counted) {
+void offer_writes(LongestStall& stall, const OutageEvidence& evidence, Waits counted) {
     const state::Ledger& ledger = evidence.run.ledger();
-    LongestStall stall(evidence, times, counted);
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
         // The waits and the last send, by incarnation, topic and partition.
@@ -372,7 +403,11 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                                       .try_emplace({send.incarnation, send.topic, partition},
                                                    ClientWaits(counted), state::Send())
                                       .first->second;
-            add_send(waits, send, std::exchange(last, send), name, evidence);
+            if (stall.ended) {
+                add_pending_send(waits, send, name, evidence);
+            } else {
+                add_send(waits, send, std::exchange(last, send), name, evidence);
+            }
         }
         // Sends without a known partition are sorted last. They are measured together with all
         // other sends to the same topic.
@@ -389,17 +424,14 @@ std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
                         is_placed ? stream.first : all);
         }
     }
-    return stall.longest;
 }
 
-std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
-                                                const std::vector<OutageTime>& times,
-                                                Waits counted) {
+void offer_reads(LongestStall& stall, const OutageEvidence& evidence, Waits counted) {
     const RunConfig& setup = evidence.run.setup();
     const state::Ledger& ledger = evidence.run.ledger();
     // The group events of real consumers are not visible. A partition that moved to another member
     // would therefore look like a partition whose consumer is waiting.
-    if (setup.has_real_clients && counted == Waits::kNoticed) return std::nullopt;
+    if (setup.has_real_clients && counted == Waits::kNoticed) return;
     struct WaitingReader {
         WaitingClient client;
         std::map<std::uint32_t, std::vector<const state::ReadSpan*>> partitions = {};
@@ -413,6 +445,7 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                    : each.name;
         WaitingReader& reader = *(of_process[each.name] = &readers[name]);
         reader.client.name = name;
+        reader.client.is_reader = true;
         reader.client.processes.push_back(each.name);
         reader.client.reads_committed |= each.reads_committed;
         reader.client.is_real = each.is_real;
@@ -436,7 +469,6 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     }
     std::map<std::uint32_t, std::vector<TimeSpan>> losses;
     if (counted == Waits::kAll) losses = times_of_lost_records(evidence);
-    LongestStall stall(evidence, times, counted);
     for (const auto& [name, reader] : readers) {
         for (const auto& [partition, read_spans] : reader.partitions) {
             if (partition == state::kNoNumber) continue;
@@ -446,7 +478,33 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
             stall.offer(reader.client, topic_of(label), label, waits);
         }
     }
+}
+
+}  // namespace
+
+std::optional<ClientOutage> longest_write_outage(const OutageEvidence& evidence,
+                                                 const std::vector<OutageTime>& times,
+                                                 Waits counted) {
+    LongestStall stall(evidence, times, counted);
+    offer_writes(stall, evidence, counted);
     return stall.longest;
+}
+
+std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
+                                                const std::vector<OutageTime>& times,
+                                                Waits counted) {
+    LongestStall stall(evidence, times, counted);
+    offer_reads(stall, evidence, counted);
+    return stall.longest;
+}
+
+std::vector<Stall> find_ended_stalls(const OutageEvidence& evidence) {
+    const std::vector<OutageTime> no_causes;
+    LongestStall stall(evidence, no_causes, Waits::kNoticed);
+    stall.ended.emplace();
+    offer_writes(stall, evidence, Waits::kNoticed);
+    offer_reads(stall, evidence, Waits::kNoticed);
+    return std::move(*stall.ended);
 }
 
 }  // namespace assize::checkers

@@ -255,12 +255,12 @@ private:
     }
 
     void note_last_commit() {
-        const bool is_between = log().topic_deletion() && log().before != state::kNoNumber;
+        const bool is_recreated = log().before != state::kNoNumber;
         const auto* earlier =
-            is_between ? ledger_.logs().at(log().before).topic_deletion() : nullptr;
+            is_recreated ? ledger_.logs().at(log().before).topic_deletion() : nullptr;
         for (const CommitRequest& request : history_.commits->requests) {
-            // A commit for an earlier topic of this name does not oblige the group to process the
-            // records of this topic before its deletion.
+            // A commit for an earlier topic of this name says nothing about the records of this
+            // topic. If a member starts from such a commit, explain() finds the skip.
             if (earlier && request.began < earlier->event) continue;
             // Stop at the deletion of the topic, because later commits can belong to a new topic
             // with the same name.

@@ -126,6 +126,11 @@ Violation SendsEnd::violation_of(const Late& late) const {
 
 Findings SendsEnd::finish(const RunState& run) {
     for (Late& each : stuck_) {
+        // A producer without access learns no leader, so the batches that it has already accepted
+        // wait until they expire. Only new sends fail at once.
+        // Source: Metadata.handleMetadataResponse.
+        const sim::Instant since = each.send.invoked + each.took - kTimeToResume;
+        if (run.access_refusals().why_refused(each.producer, processes_, since)) continue;
         const state::Sends& sends = run.ledger().sends();
         const state::SendRef send = sends.find(each.send.value);
         const std::uint32_t number = send.known() ? sends.at(send).partition : state::kNoNumber;

@@ -141,8 +141,10 @@ TEST_F(SendsEndTest, a_short_pause_does_not_exempt_a_late_send) {
 }
 
 /// Returns the verdict on a send that times out after two minutes. The cluster recovers after
-/// `outage` with that ISR.
-Status after_timeout(Duration outage, const ToldTrial::Brokers& isr) {
+/// `outage` with that ISR. If `denied_for` is given, the producer is denied access for the last
+/// time that long after the recovery.
+Status after_timeout(Duration outage, const ToldTrial::Brokers& isr,
+                     std::optional<Duration> denied_for = std::nullopt) {
     RunConfig setup = ToldTrial::usual();
     setup.producers[0].delivery_timeout = Duration::seconds(120);
     ToldTrial trial(setup);
@@ -151,7 +153,13 @@ Status after_timeout(Duration outage, const ToldTrial::Brokers& isr) {
     trial.wait(outage);
     trial.elect(1, 1, isr);
     trial.healed(true);
-    trial.wait(Duration::seconds(120) - outage);
+    if (denied_for) {
+        trial.wait(*denied_for);
+        trial.tell("broker-1", model::LoginFailed{trial.host("producer-1"), sim::Port{40000},
+                                                  model::LoginFailure::kWrongPassword, "alice"});
+        trial.tell("producer-1", model::ClientRefused{"SASL_AUTHENTICATION_FAILED"});
+    }
+    trial.wait(Duration::seconds(120) - outage - denied_for.value_or(Duration::zero()));
     trial.end_send(0, std::nullopt, SendOutcome::kInfo, "REQUEST_TIMED_OUT", "producer-1", "");
     return trial.about(Property::kSendsEnd).status;
 }
@@ -160,6 +168,12 @@ TEST(StuckProducer, is_rejected_only_if_its_partition_was_writable_for_a_minute)
     EXPECT_EQ(after_timeout(Duration::seconds(60), {1, 2}), Status::kViolated);
     EXPECT_EQ(after_timeout(Duration::seconds(61), {1, 2}), Status::kHeld);
     EXPECT_EQ(after_timeout(Duration::seconds(10), {1}), Status::kHeld);
+}
+
+TEST(StuckProducer, is_rejected_only_if_it_had_access_for_a_minute) {
+    const Duration outage = Duration::seconds(10);
+    EXPECT_EQ(after_timeout(outage, {1, 2}, Duration::seconds(49)), Status::kViolated);
+    EXPECT_EQ(after_timeout(outage, {1, 2}, Duration::seconds(51)), Status::kHeld);
 }
 
 // --- What cannot be told.

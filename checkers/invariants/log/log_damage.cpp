@@ -211,9 +211,11 @@ void LogDamage::on_damage(sim::HostId host, std::string_view path, std::int64_t 
         const auto segment = segment_of(path);
         const ReplicaKey key(replica_ref.partition.number, replica_ref.broker);
         const auto offset = segment ? indexes_.offset_at(key, *segment, position) : std::nullopt;
-        const std::int64_t from = std::max(offset.value_or(segment.value_or(0)),  //
-                                           replica_ref.shadow.log_start.value());
-        lower(replica_ref.log.damaged_from, from);
+        const std::int64_t log_start = replica_ref.shadow.log_start.value();
+        const std::int64_t from = offset.value_or(segment.value_or(log_start));
+        lower(replica_ref.log.damaged_from, std::max(from, log_start));
+        // Nobody reads a deleted record, but recovery still truncates its segment at the damage. If
+        // the log start offset is not durable yet, the log then reuses the deleted offsets.
         hit(replica_ref, from, true);
     });
 }

@@ -34,8 +34,8 @@ public:
     Skips search() {
         note_last_stretches();
         note_deliveries();
-        note_processed();
         note_last_commit();
+        note_processed();
         const auto& rows = ledger_.record_index().offsets(history_.partition);
         rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
             if (is_processed(offset, row)) return;
@@ -269,11 +269,24 @@ private:
         }
     }
 
+    /// Returns true if a pipeline dropped the input, and has committed no offset beyond it. Such an
+    /// input does not show that the pipeline is done with the earlier inputs, because their
+    /// transaction may have been aborted.
+    bool is_dropped_without_commit(const state::Processing& input, const ReadSpan& span) const {
+        if (history_.inputs.empty() || (last_commit_ && input.offset < last_commit_->offset))
+            return false;
+        for (const state::Processing& each : span.processed) {
+            if (each.event == input.event) return true;
+        }
+        return false;
+    }
+
     void note_processed() {
-        for (const auto* processed : history_.processed) {
+        for (std::size_t i = 0; i < history_.processed.size(); ++i) {
             std::optional<state::Processing>& highest = highest_.emplace_back();
-            for (const state::Processing& each : *processed) {
-                if (!highest || each.offset > highest->offset) highest = each;
+            for (const state::Processing& each : *history_.processed[i]) {
+                if (highest && each.offset <= highest->offset) continue;
+                if (!is_dropped_without_commit(each, *history_.read_spans[i])) highest = each;
             }
         }
     }

@@ -164,16 +164,16 @@ Status after_timeout(Duration outage, const ToldTrial::Brokers& isr,
     return trial.about(Property::kSendsEnd).status;
 }
 
-TEST(StuckProducer, is_rejected_only_if_its_partition_was_writable_for_a_minute) {
-    EXPECT_EQ(after_timeout(Duration::seconds(60), {1, 2}), Status::kViolated);
-    EXPECT_EQ(after_timeout(Duration::seconds(61), {1, 2}), Status::kHeld);
-    EXPECT_EQ(after_timeout(Duration::seconds(10), {1}), Status::kHeld);
-}
-
 TEST(StuckProducer, is_rejected_only_if_it_had_access_for_a_minute) {
     const Duration outage = Duration::seconds(10);
     EXPECT_EQ(after_timeout(outage, {1, 2}, Duration::seconds(49)), Status::kViolated);
     EXPECT_EQ(after_timeout(outage, {1, 2}, Duration::seconds(51)), Status::kHeld);
+}
+
+TEST(StuckProducer, is_rejected_only_if_its_partition_was_writable_for_a_minute) {
+    EXPECT_EQ(after_timeout(Duration::seconds(60), {1, 2}), Status::kViolated);
+    EXPECT_EQ(after_timeout(Duration::seconds(61), {1, 2}), Status::kHeld);
+    EXPECT_EQ(after_timeout(Duration::seconds(10), {1}), Status::kHeld);
 }
 
 // --- What cannot be told.

@@ -75,6 +75,14 @@ void PipelineScript::work(std::string_view worker, std::int64_t from, std::int64
     for (std::int64_t n = from; n < end; ++n) transform(n);
 }
 
+void PipelineScript::drop(std::int64_t from, std::int64_t last) {
+    partition("orders-0").producer("producer-1");
+    for (std::int64_t n = from; n <= last; ++n) read(worker_, {{n, n}});
+    const std::string origin = "producer-1/" + std::to_string(last);
+    tell(worker_, model::RecordProcessed{kPipelineGroup, "orders-0", last, origin}, {});
+    partition("totals-0").producer(worker_);
+}
+
 void PipelineScript::transform(std::int64_t input) {
     state::Fold fold;
     for (std::int64_t n = 0; n <= input; ++n) fold.add("producer-1/" + std::to_string(n));

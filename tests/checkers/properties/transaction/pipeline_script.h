@@ -26,6 +26,8 @@ public:
     /// A worker processes the inputs [from, end) in its next transaction: it reads them, and writes
     /// their results.
     void work(std::string_view worker, std::int64_t from, std::int64_t end);
+    /// It then reads the inputs [from, last], and drops the last one without writing a result.
+    void drop(std::int64_t from, std::int64_t last);
     /// It commits the offset in that transaction, and the coordinator writes it.
     void send_offset(std::int64_t offset);
     /// The outcome of the transaction in both partitions that it has.

@@ -218,6 +218,21 @@ TEST(PipelineDelivery, exactly_once_is_promised_with_transactions_of_version_1_t
     EXPECT_EQ(script.status(kExactly), "held*");
 }
 
+TEST(PipelineDelivery, a_dropped_input_shows_a_skip_only_if_its_transaction_commits) {
+    const auto lost = [](bool commits) {
+        PipelineScript script;
+        script.write_inputs(3);
+        script.take("sums-1", 0);
+        script.work("sums-1", 0, 1);
+        script.drop(1, 2);
+        script.send_offset(3);
+        script.decide(commits);
+        return script.end(3).lost;
+    };
+    EXPECT_EQ(lost(false), 0);
+    EXPECT_EQ(lost(true), 1);
+}
+
 TEST(PipelineDelivery, inputs_that_are_still_to_come_leave_it_undecided) {
     PipelineScript script;
     script.write_inputs(3);

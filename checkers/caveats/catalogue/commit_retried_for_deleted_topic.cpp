@@ -1,5 +1,7 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
 #include "checkers/core/witness.h"
@@ -8,8 +10,22 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns true if `request` is part of a transaction that its producer has given up for a later
+/// one.
+bool is_of_former_transaction(const state::CommitRequest& request, const state::Ledger& ledger) {
+    if (request.transaction == state::kNoNumber) return false;
+    const state::Transactions& transactions = ledger.transactions();
+    const state::Transaction& own = transactions.all()[request.transaction];
+    return std::ranges::any_of(transactions.all(), [&](const state::Transaction& each) {
+        return each.began > own.began &&
+               transactions.producer_name(each) == transactions.producer_name(own);
+    });
+}
+
 /// Finds the members that were still committing an offset of a deleted topic when the wait for the
-/// consumers ended. Such a member does not poll, so a rebalance of its group waits too.
+/// consumers ended. Such a member does not poll, so a rebalance of its group waits too. A
+/// producer retries the offsets of a transaction without any limit.
+/// Source: TransactionManager.TxnOffsetCommitHandler.
 void observe_commit_retried_for_deleted_topic(Observation& seen) {
     const state::Ledger& ledger = seen.ledger();
     const sim::EventId end = seen.run().healing().consumers_awaited.value_or(kEndOfRun);
@@ -24,7 +40,7 @@ void observe_commit_retried_for_deleted_topic(Observation& seen) {
             const auto& deaths = seen.processes().find(member).deaths;
             const bool is_over = (each.ended != state::kNoEvent && each.ended < end) ||
                                  (!deaths.empty() && deaths.back().event > each.began);
-            if (is_over || each.transaction != state::kNoNumber) continue;
+            if (is_over || is_of_former_transaction(each, ledger)) continue;
             add_stuck_group(seen, ledger.group_name(group),
                             {*deleted, fmt::format("{} retries the commit of an offset of {} until "
                                                    "its timeout, because the topic was deleted",

@@ -118,6 +118,24 @@ void add_waits_for_old_epoch(Observation& seen) {
     }
 }
 
+/// Returns a cause if the incident is in a deleted topic, and began when the consumer's position
+/// was moved after the deletion. The leader of the new topic rejects a position from the old topic.
+/// The consumer may then use its new position at a broker that still serves the old topic.
+std::optional<Cause> move_by_new_topic(const Incident& incident, const state::Ledger& ledger) {
+    using enum model::PositionReason;
+    const auto& logs = ledger.logs().partitions();
+    const auto* deletion = ledger.logs().at(incident.partition).topic_deletion();
+    const bool is_moved = incident.position_by == kReset || incident.position_by == kTruncation;
+    const auto is_next = [&](const auto& log) { return log.before == incident.partition; };
+    if (!deletion || !is_moved || !incident.other || incident.other->assigned > deletion->event ||
+        incident.began < deletion->event || std::ranges::none_of(logs, is_next))
+        return std::nullopt;
+    return Cause{deletion->event,
+                 fmt::format("the topic was deleted and created again, and the position moved to "
+                             "offset {} while a broker still served the old {}",
+                             incident.began_at, ledger.partition_name(incident.partition))};
+}
+
 /// If a consumer found its position beyond the log end and moved back to the log end, returns the
 /// position that the consumer had before.
 std::optional<std::int64_t> position_before_truncation(const Incident& incident) {
@@ -137,6 +155,7 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         const std::int64_t position =
             each->other || !each->request ? each->began_at : each->request->offset;
         auto cause = position_in_deleted(seen, each->group, each->partition, position, each->began);
+        if (!cause) cause = move_by_new_topic(*each, ledger);
         if (const auto first = position_before_truncation(*each); first && !cause)
             cause = position_in_deleted(seen, each->group, each->partition, *first, each->began);
         if (cause) seen.add(*each, *cause);

@@ -20,7 +20,7 @@ namespace assize::checkers {
 /// A producer must also resume after healing. Suppose that a partition has been writable for
 /// kTimeToResume, and the producer has written nothing in that time. If a send then times out, the
 /// producer counts as stuck. This rule excludes transactional sends, because they also wait for
-/// their coordinator. It also excludes a producer that was still denied access in that time.
+/// their coordinator.
 ///
 /// Time during which the producer's process is paused does not count. If a producer crashes, all
 /// its sends end. The result is undecided if the run ends before an open send reaches its deadline.

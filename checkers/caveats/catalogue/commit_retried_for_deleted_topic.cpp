@@ -1,5 +1,8 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <set>
+
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
 #include "checkers/core/witness.h"
@@ -7,6 +10,19 @@
 namespace assize::checkers {
 
 namespace {
+
+/// Returns true if `request` is an attempt of the automatic commit before a rebalance. Each attempt
+/// is a commit of its own, so none needs to be in flight at the end. The member then still has the
+/// deleted partition, although it had the whole final check to give it up.
+bool is_retried_before_rebalance(const Observation& seen, const state::CommitRequest& request,
+                                 const std::string& partition) {
+    const auto since = seen.run().healing().final_check_began;
+    if (!since || request.began < *since || !request.refused()) return false;
+    return std::ranges::any_of(seen.ledger().read_spans().all(), [&](const state::ReadSpan& span) {
+        return span.reader == request.reader && span.over == state::kNoEvent &&
+               seen.ledger().partition_name(span.partition) == partition;
+    });
+}
 
 /// Finds the members that were still committing an offset of a deleted topic when the wait for the
 /// consumers ended. Such a member does not poll, so a rebalance of its group waits too.
@@ -19,12 +35,16 @@ void observe_commit_retried_for_deleted_topic(Observation& seen) {
         const auto deleted =
             seen.run().partition_history().last_deletion_named(topic_of(partition));
         if (!deleted || seen.losses().in_force(partition)) return;
+        std::set<std::uint32_t> found;
         for (const state::CommitRequest& each : commits.requests) {
+            if (found.contains(each.reader)) continue;
             const std::string& member = ledger.read_spans().reader_name(each.reader);
             const auto& deaths = seen.processes().find(member).deaths;
-            const bool is_over = (each.ended != state::kNoEvent && each.ended < end) ||
+            const bool is_over = (each.ended != state::kNoEvent && each.ended < end &&
+                                  !is_retried_before_rebalance(seen, each, partition)) ||
                                  (!deaths.empty() && deaths.back().event > each.began);
             if (is_over || each.transaction != state::kNoNumber) continue;
+            found.insert(each.reader);
             add_stuck_group(seen, ledger.group_name(group),
                             {*deleted, fmt::format("{} retries the commit of an offset of {} until "
                                                    "its timeout, because the topic was deleted",
@@ -42,8 +62,10 @@ const Caveat kCommitRetriedForDeletedTopic{
              .summary = "A member commits an offset of a deleted topic, for example when it gives "
                         "up its partitions. commitSync() retries until default.api.timeout.ms has "
                         "passed. Meanwhile, the member reads no other topic, and its group cannot "
-                        "finish a rebalance",
-             .reference = "ConsumerCoordinator.commitOffsetsSync and OffsetCommitResponseHandler, "
+                        "finish a rebalance. The automatic commit before a rebalance is retried in "
+                        "the same way, for up to max.poll.interval.ms",
+             .reference = "ConsumerCoordinator.commitOffsetsSync, onJoinPrepare and "
+                          "OffsetCommitResponseHandler, "
                           "which retry after UNKNOWN_TOPIC_OR_PARTITION",
              .versions = "4.4",
              .workaround = "give commitSync() a short timeout, or unsubscribe from a topic before "

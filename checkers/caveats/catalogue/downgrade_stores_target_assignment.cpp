@@ -5,7 +5,26 @@ namespace assize::checkers {
 
 namespace {
 
+/// The stored assignment lacks the share of the member that left, and the rebalance that should
+/// correct this exists only in memory. The next coordinator loads the group as Stable.
+/// Source: GroupMetadataManager.convertToClassicGroup, and replay() of a GroupMetadataValue.
+void add_lost_rebalances(Observation& seen) {
+    for (const std::string& group : seen.groups()) {
+        if (!seen.trackers().stale_assignments.of(group).has_lost_rebalance) continue;
+        const Cause cause = seen.after_healing(
+            "a downgrade stored the target assignment of the group, and the coordinator changed "
+            "before the following rebalance had ended");
+        seen.add({Anomaly::kUnstableGroup}, {.group = group}, cause);
+        for (const GroupDelivery::Part* part : seen.parts()) {
+            if (part->group != group || !part->owner.empty()) continue;
+            seen.add({Anomaly::kConsumerBehind}, {.partition = part->partition, .group = group},
+                     cause);
+        }
+    }
+}
+
 void observe_downgrade_stores_target_assignment(Observation& seen) {
+    add_lost_rebalances(seen);
     add_withdrawals(
         seen, Withdrawals::Reason::kDowngrade,
         "had not revoked the partition when a downgrade of its group stored the target assignment");
@@ -20,14 +39,16 @@ const Caveat kDowngradeStoresTargetAssignment{
              .summary =
                  "While a group migrates to KIP-848, a downgrade to the classic protocol stores "
                  "the target assignment instead of the current assignment. After the next upgrade, "
-                 "a partition can get a second owner before its first owner has revoked it",
+                 "a partition can get a second owner before its first owner has revoked it. "
+                 "In the model, partitions also stay without an owner if the coordinator changes "
+                 "before the rebalance that follows the downgrade has ended",
              .reference = "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; also "
                           "reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",
              .workaround = "set group.consumer.migration.policy=upgrade",
              .scenario = "downgrade_stores_target_assignment",
              .cause_in = CausePlace::kNodes},
-    .explains = {Anomaly::kTwoOwners},
+    .explains = kStuckGroup | Anomalies{Anomaly::kTwoOwners},
     .observe = observe_downgrade_stores_target_assignment,
     .release = CaveatRelease::kWithKraft};
 

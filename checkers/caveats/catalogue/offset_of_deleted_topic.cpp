@@ -130,6 +130,16 @@ std::optional<std::int64_t> position_before_truncation(const Incident& incident)
     return (turn - 1)->position;
 }
 
+/// Returns true if the consumer that sent `request` had received a record of the partition `number`
+/// by then.
+bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
+              std::uint32_t number) {
+    return std::ranges::any_of(ledger.read_spans().all(), [&](const state::ReadSpan& span) {
+        return span.reader == request.reader && span.partition == number &&
+               !span.deliveries.empty() && span.deliveries.front().event < request.began;
+    });
+}
+
 void observe_offset_of_deleted_topic(Observation& seen) {
     const state::Ledger& ledger = seen.ledger();
     if (seen.wants({Anomaly::kConsumerBehind})) add_waits_for_old_epoch(seen);
@@ -147,8 +157,15 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         const auto& logs = ledger.logs().partitions();
         for (std::uint32_t number = ledger.find_partition(ledger.partition_name(each.partition));
              number < logs.size(); number = logs[number].before) {
-            const auto cause = position_in_deleted(seen, each.group, number, each.before->offset,
-                                                   each.after->written);
+            const auto cause_of = [&](const state::CommittedOffset* commit) {
+                return position_in_deleted(seen, each.group, number, commit->offset,
+                                           each.after->written);
+            };
+            auto cause = cause_of(each.before);
+            // The lower offset can be the old one too. A member retries its commit as long as one
+            // of its partitions is missing, and each attempt overwrites the next owner's offset.
+            if (!cause && each.request && !had_read(ledger, *each.request, number))
+                cause = cause_of(each.after);
             if (cause) seen.add(each, *cause);
         }
     }

@@ -14,6 +14,11 @@ void StaleAssignments::on_event(const Events& event) {
         if (changed->coordinator_epoch < group.coordinator_epoch) return;
         group.coordinator_epoch = changed->coordinator_epoch;
         group.is_classic = changed->protocol == "classic";
+        const bool was_upgraded = std::exchange(group.is_upgraded, !group.is_classic);
+        if (was_upgraded && changed->to == "PreparingRebalance")
+            group.downgraded_in = changed->generation;
+        group.has_lost_rebalance = group.is_classic && changed->to == "Stable" &&
+                                   changed->generation == group.downgraded_in;
         if (group.is_assigning) group.assigning_until = event.at;
         group.is_assigning = changed->to == "Assigning";
         // Treat the new partitions as handled only once the rebalance is past PreparingRebalance.

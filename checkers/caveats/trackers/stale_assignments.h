@@ -48,6 +48,12 @@ public:
         /// True if a static member rejoined between the two rounds of a cooperative rebalance. The
         /// restarted member has no partitions to revoke, so it does not start the second round.
         bool has_skipped_round = false;
+        /// True if the last state of the group was one of the KIP-848 protocol.
+        bool is_upgraded = false;
+        /// The generation in which the last downgrade began a rebalance.
+        std::int32_t downgraded_in = -1;
+        /// True if the group is Stable again in that generation, so that the rebalance was lost.
+        bool has_lost_rebalance = false;
     };
 
     void on_event(const Events& event);

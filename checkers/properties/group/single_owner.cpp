@@ -27,7 +27,11 @@ void SingleOwner::on_event(const Events& event) {
         Group& group = groups_[std::string(added->group)];
         group.removed_by(process_of(event)).erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
-        groups_[std::string(changed->group)].is_classic = changed->protocol != "consumer";
+        on(*changed, event);
+    } else if (const auto* applied = event.as<model::MetadataApplied>()) {
+        for (auto& [topic, each] : recreations_) {
+            if (applied->end > each.offset) each.applied_by.insert(process_of(event));
+        }
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         note_coordinator(groups_[std::string(stored->group)], process_of(event),
                          stored->coordinator_epoch);
@@ -118,10 +122,26 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
 /// The KIP-848 protocol assigns partitions by topic id. It therefore does not wait for the owners
 /// of an earlier topic that had the same name.
 void SingleOwner::on(const model::TopicCreated& fact) {
+    if (!topics_.insert(fact.topic).second)
+        recreations_.insert_or_assign(fact.topic, Recreation{fact.offset});
     for (auto& [id, group] : groups_) {
         if (group.is_classic) continue;
+        group.last_with_old_topic[fact.topic] = group.epoch;
         std::erase_if(group.partitions,
                       [&](const auto& each) { return topic_of(each.first) == fact.topic; });
+    }
+}
+
+/// A coordinator continues to assign the earlier topic until it learns of the new one.
+void SingleOwner::on(const model::GroupStateChanged& fact, const sim::Event& event) {
+    Group& group = groups_[std::string(fact.group)];
+    group.is_classic = fact.protocol != "consumer";
+    if (group.is_classic) return;
+    group.epoch = std::max(group.epoch, fact.generation);
+    for (const auto& [topic, each] : recreations_) {
+        if (each.applied_by.contains(process_of(event))) continue;
+        std::int32_t& last = group.last_with_old_topic[topic];
+        last = std::max(last, fact.generation);
     }
 }
 
@@ -150,8 +170,13 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
     const Group& group = groups_[group_id];
     const Owners& owners = group.partitions.at(partition);
     const Owner& newest = owners.at(consumer);
+    // A member can take a partition of the earlier topic after the new topic has been created.
+    const auto last = group.last_with_old_topic.find(topic_of(partition));
+    const auto has_old_topic = [&](const Owner& owner) {
+        return last != group.last_with_old_topic.end() && owner.generation <= last->second;
+    };
     for (const auto& [other, owner] : owners) {
-        if (other == consumer) continue;
+        if (other == consumer || has_old_topic(owner) != has_old_topic(newest)) continue;
         const bool has_zombie = group.removed.contains(owner.member) ||
                                 group.removed.contains(newest.member) ||
                                 (group.is_classic && owner.generation != newest.generation);

@@ -39,6 +39,10 @@ void ConsumersCatchUp::on_event(const Events& event) {
         Position& position = positions_[{std::string(process), std::string(delivered->partition)}];
         position.delivered_at = event.id;
         position.was_moved = false;
+        position.was_revoked = false;
+        // Records of the deleted topic can still arrive, but they continue at the old position.
+        if (delivered->offset < position.in_deleted) position.in_deleted.reset();
+        if (position.in_deleted) position.in_deleted = delivered->offset + 1;
         position.next = delivered->offset + 1;
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         // Records that a reset skips are checked by delivery.at-least-once, not by this checker.
@@ -48,6 +52,9 @@ void ConsumersCatchUp::on_event(const Events& event) {
         if (known->second.topic_deleted) known->second.next = set->position_after.value();
         if (set->reason != model::PositionReason::kReset) return;
         known->second.next = std::max(known->second.next.value_or(0), set->position_after.value());
+    } else if (const auto* revoked = event.as<model::PartitionRevoked>()) {
+        const auto known = positions_.find({std::string(process), std::string(revoked->partition)});
+        if (known != positions_.end()) known->second.was_revoked = true;
     } else if (const auto* ended = event.as<model::FinalReadEnded>()) {
         FinalRead& read = final_reads_[std::string(ended->partition)];
         read.ended_at = event.id;
@@ -64,13 +71,31 @@ void ConsumersCatchUp::on_event(const Events& event) {
 void ConsumersCatchUp::forget(std::string_view topic) {
     for (auto& [key, position] : positions_) {
         if (topic_of(key.second) != topic) continue;
-        position = {
-            .assigned_at = position.assigned_at, .next = position.next, .topic_deleted = true};
+        position = {.assigned_at = position.assigned_at,
+                    .next = position.next,
+                    .topic_deleted = true,
+                    .in_deleted = std::max(position.next, position.in_deleted),
+                    .was_revoked = position.was_revoked};
     }
+}
+
+bool ConsumersCatchUp::seems_caught_up(const std::string& partition,
+                                       const Position& position) const {
+    if (!position.in_deleted || position.was_revoked) return false;
+    const auto read = final_reads_.find(partition);
+    if (read == final_reads_.end() || !read->second.ended_at || !read->second.last) return false;
+    const bool is_before_end =
+        position.delivered_at == state::kNoEvent && position.next < read->second.end;
+    return position.in_deleted >= read->second.end &&
+           (is_before_end || position.next > read->second.end);
 }
 
 bool ConsumersCatchUp::is_pending(const RunState& run) const {
     if (run.healing().has_failed()) return false;
+    for (const auto& [key, position] : positions_) {
+        if (seems_caught_up(key.second, position) && run.processes().is_running(key.first))
+            return true;
+    }
     for (const Loss& loss : run.losses().losses()) {
         for (const auto& [key, position] : positions_) {
             if (!loss.is_in(key.second) || position.was_moved) continue;

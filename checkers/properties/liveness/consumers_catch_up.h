@@ -31,7 +31,8 @@ namespace assize::checkers {
 class ConsumersCatchUp final : public PropertyChecker {
 public:
     using Events = EventOf<model::TopicDeleted, model::ReaderAssigned, model::RecordDelivered,
-                           model::FinalReadEnded, model::ConsumerPositionSet, model::QuotaCharged>;
+                           model::FinalReadEnded, model::ConsumerPositionSet, model::QuotaCharged,
+                           model::PartitionRevoked>;
 
     /// Requires: The arguments must outlive this object.
     ConsumersCatchUp(const sim::Trace& trace, const state::Ledger& ledger,
@@ -41,7 +42,7 @@ public:
     void on_event(const Events& event);
     Findings finish(const RunState& run) override;
     /// Returns true if a running consumer has read records that were later lost, and has not yet
-    /// detected the truncation.
+    /// detected the truncation. The same applies to the records of a deleted topic.
     bool is_pending(const RunState& run) const override;
 
 private:
@@ -52,6 +53,9 @@ private:
         std::optional<std::int64_t> next = {};  // The offset after the last delivered record.
         /// True if the topic was deleted. It is then possible that the topic no longer exists.
         bool topic_deleted = false;
+        /// The position in the deleted topic, until the consumer receives a record below it.
+        std::optional<std::int64_t> in_deleted = {};
+        bool was_revoked = false;  // True if a member has given up the partition.
     };
     struct FinalRead {
         /// The offset of the last record that the read found.
@@ -73,6 +77,8 @@ private:
     /// receives.
     std::optional<Due> due_in(std::string_view partition, std::int64_t from, std::int64_t end,
                               bool reads_committed) const;
+    /// Returns true if a consumer's position in a deleted topic makes it seem to have caught up.
+    bool seems_caught_up(const std::string& partition, const Position& position) const;
     void forget(std::string_view topic);
     void add_consumers(Findings& findings, const RunState& run) const;
     void add_groups(Findings& findings, const RunState& run) const;

@@ -99,6 +99,7 @@ assize_test(
   properties/group/orderly_handover_test.cpp
   properties/group/offsets_seen_test.cpp
   properties/group/properties_test.cpp
+  properties/group/single_owner_test.cpp
   state/clients/commits_test.cpp
   state/ledger_test.cpp
   state/cluster/lost_markers_test.cpp

@@ -140,37 +140,6 @@ TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_h
     EXPECT_EQ(status(Property::kSingleOwner), "violated static-member-leaves-while-processing");
 }
 
-class RecreatedTopicOwnersTest : public GroupPropertiesTest {
-protected:
-    RecreatedTopicOwnersTest() {
-        create("old-id", 10);
-        enter("", "Stable", 1, "consumer");
-        create("new-id", 20);
-    }
-    void create(const std::string& id, std::int64_t offset) {
-        tell("broker-1", model::TopicCreated{1, 1, offset, "orders", id}, {});
-    }
-};
-
-TEST_F(RecreatedTopicOwnersTest, may_have_the_old_and_the_new_partition) {
-    own("consumer-1", 1);
-    own("consumer-2", 2);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
-}
-
-TEST_F(RecreatedTopicOwnersTest, get_the_old_partition_from_a_coordinator_with_old_metadata) {
-    enter("Stable", "Stable", 2, "consumer");
-    own("consumer-1", 2);
-    own("consumer-2", 3);
-    EXPECT_EQ(status(Property::kSingleOwner), "held*");
-}
-
-TEST_F(RecreatedTopicOwnersTest, must_not_both_have_the_new_partition) {
-    own("consumer-1", 2);
-    own("consumer-2", 3);
-    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
-}
-
 class WithdrawnPartitionTest : public GroupPropertiesTest {
 protected:
     WithdrawnPartitionTest() {

@@ -1,0 +1,49 @@
+#include <gtest/gtest.h>
+
+#include "tests/checkers/properties/group/group_script.h"
+
+namespace assize::checkers {
+namespace {
+
+class RecreatedTopicOwnersTest : public testing::Test, public GroupScript {
+protected:
+    RecreatedTopicOwnersTest() {
+        create("old-id", 10);
+        enter(1);
+        create("new-id", 20);
+    }
+    void create(const std::string& id, std::int64_t offset) {
+        tell("broker-1", model::TopicCreated{1, 1, offset, "orders", id}, {});
+    }
+    void enter(std::int32_t epoch) {
+        tell("broker-1",
+             model::GroupStateChanged{"billing", "consumer", 0, epoch == 1 ? "" : "Stable",
+                                      "Stable", epoch, 2, "test"},
+             {});
+    }
+    void own(std::string_view consumer, std::int32_t epoch) {
+        tell(consumer, model::PartitionAssigned{"billing", "orders-0", consumer, epoch}, {});
+    }
+};
+
+TEST_F(RecreatedTopicOwnersTest, may_have_the_old_and_the_new_partition) {
+    own("consumer-1", 1);
+    own("consumer-2", 2);
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+}
+
+TEST_F(RecreatedTopicOwnersTest, get_the_old_partition_from_a_coordinator_with_old_metadata) {
+    enter(2);
+    own("consumer-1", 2);
+    own("consumer-2", 3);
+    EXPECT_EQ(status(Property::kSingleOwner), "held*");
+}
+
+TEST_F(RecreatedTopicOwnersTest, must_not_both_have_the_new_partition) {
+    own("consumer-1", 2);
+    own("consumer-2", 3);
+    EXPECT_EQ(status(Property::kSingleOwner), "violated*");
+}
+
+}  // namespace
+}  // namespace assize::checkers

@@ -124,10 +124,15 @@ std::optional<std::int64_t> position_before_truncation(const Incident& incident)
     if (!incident.other || incident.position_by != model::PositionReason::kTruncation)
         return std::nullopt;
     const auto& turns = incident.other->turns;
-    const auto turn = std::ranges::find(turns, incident.began, &state::ReadSpan::Turn::event);
+    auto turn = std::ranges::find(turns, incident.began, &state::ReadSpan::Turn::event);
     if (turn == turns.begin() || turn == turns.end() || (turn - 1)->index != turn->index)
         return std::nullopt;
-    return (turn - 1)->position;
+    // The position can move back in several steps, if the leader changes in the meantime.
+    --turn;
+    while (turn != turns.begin() && turn->reason == model::PositionReason::kTruncation &&
+           (turn - 1)->index == turn->index)
+        --turn;
+    return turn->position;
 }
 
 /// Returns true if the consumer that sent `request` had received a record of the partition `number`

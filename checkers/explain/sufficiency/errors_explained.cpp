@@ -20,12 +20,16 @@ enum ErrorGround : unsigned {
     kByLateRequest = 4,
     kByExpiry = 8,
     kByAnyFault = 16,
-    kByNothing = 32,  // Always applies.
+    kByTimeout = 32,
+    kByNothing = 64,  // Always applies.
 };
 constexpr std::string_view kNamesOfGrounds[] = {
     "damaged or lost data",
     "another start with the same transactional.id, or a transaction that was due to time out",
-    "a fault that can delay or repeat a request", "an expired transactional.id", "a fault"};
+    "a fault that can delay or repeat a request",
+    "an expired transactional.id",
+    "a fault",
+    "a request of this client that timed out"};
 
 /// The grounds that justify each error. Any fault justifies an error that is not listed.
 /// Source: TransactionCoordinator.scala and GroupMetadataManager.java.
@@ -34,6 +38,8 @@ constexpr std::pair<std::string_view, unsigned> kGroundsOfErrors[] = {
     {"INVALID_TXN_STATE", kByFencing | kByLateRequest | kByExpiry},
     {"INVALID_PRODUCER_ID_MAPPING", kByFencing | kByExpiry},
     {"CORRUPT_MESSAGE", kByDamage},
+    // A static member that repeats its request to join collides with its own first attempt.
+    {"UNRELEASED_INSTANCE_ID FENCED_INSTANCE_ID", kByAnyFault | kByTimeout},
     // The guarantees about security decide whether these errors are justified.
     {"CLUSTER_AUTHORIZATION_FAILED GROUP_AUTHORIZATION_FAILED TOPIC_AUTHORIZATION_FAILED "
      "TRANSACTIONAL_ID_AUTHORIZATION_FAILED SASL_AUTHENTICATION_FAILED SSL_AUTHENTICATION_FAILED "
@@ -61,6 +67,7 @@ void ErrorsExplained::on_event(const Events& event) {
     if (!event.emitter) return;
     const std::string client(run_.trace().name(event.emitter->process));
     if (event.as<sim::ProcessStarted>()) started_.insert_or_assign(client, event.id);
+    if (event.as<model::RequestTimedOut>()) timed_out_.insert(client);
     const auto* failed = event.as<model::ProducerFailed>();
     const auto* call = event.as<model::CallFailed>();
     if (failed ? !failed->fatal : !call || call->call != "poll") return;
@@ -99,6 +106,7 @@ void ErrorsExplained::on_transaction(const model::TransactionStateChanged& fact,
 
 unsigned ErrorsExplained::grounds_of(const std::string& client) const {
     unsigned grounds = grounds_ | kByNothing;
+    if (timed_out_.contains(client)) grounds |= kByTimeout;
     const auto is_internal = [](const Loss& loss) { return loss.partition.starts_with("__"); };
     if (run_.white_box().metadata_lost() ||
         std::ranges::any_of(run_.losses().losses(), is_internal))

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -17,9 +18,9 @@ namespace assize::checkers {
 /// that can lead to that kind of error. Source: docs/kafka/invariants.md#fatal-errors.
 class ErrorsExplained {
 public:
-    using Events =
-        EventOf<sim::ProcessStarted, model::FaultBegan, model::AnswerInvented,
-                model::TransactionStateChanged, model::ProducerFailed, model::CallFailed>;
+    using Events = EventOf<model::RequestTimedOut, sim::ProcessStarted, model::FaultBegan,
+                           model::AnswerInvented, model::TransactionStateChanged,
+                           model::ProducerFailed, model::CallFailed>;
 
     /// Requires: `run` outlives this object, and receives each event first.
     explicit ErrorsExplained(const RunState& run) : run_(run) {}
@@ -51,6 +52,7 @@ private:
     const RunState& run_;
     unsigned grounds_ = 0;                         // The grounds that apply to all clients.
     std::map<std::string, sim::EventId> started_;  // The last start of each process.
+    std::set<std::string> timed_out_;              // The clients that gave up a request.
     std::map<std::string, TransactionalId> ids_;
     std::vector<Unexplained> unexplained_;
 };

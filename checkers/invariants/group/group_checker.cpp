@@ -29,9 +29,24 @@ constexpr auto kClassicSteps = std::to_array<Step>({
 
 }  // namespace
 
+void RecreatedTopics::on(const TopicCreated& fact) {
+    if (created_.insert(fact.topic).second) return;
+    for (auto& [group, topics] : unnoticed_) topics.insert(fact.topic);
+}
+
+std::set<std::string> RecreatedTopics::on(const GroupStateChanged& fact) {
+    std::set<std::string>& topics = unnoticed_[std::string(fact.group)];
+    if (fact.reason != "subscriptions or topics changed" && fact.to != "CompletingRebalance")
+        return {};
+    return std::exchange(topics, {});
+}
+
 void GroupChecker::on_event(const Events& event) {
     topic_.on_event(event);
-    if (const auto* created = event.as<TopicCreated>()) return forget_assignments(created->topic);
+    if (const auto* created = event.as<TopicCreated>()) {
+        for (auto& [key, group] : groups_) forget_assignments(created->topic, group);
+        return recreated_.on(*created);
+    }
     if (!event.emitter) return;
     if (const auto* loaded = event.as<CoordinatorLoaded>()) {
         return forget_groups(event.emitter->process, loaded->partition);
@@ -60,13 +75,12 @@ void GroupChecker::forget_groups(sim::ProcessId coordinator, std::string_view pa
 
 /// Forgets the assigned partitions of an earlier topic with this name. The new protocol assigns
 /// partitions by topic id, so these partitions are unrelated to the new topic's partitions.
-void GroupChecker::forget_assignments(std::string_view topic) {
-    for (auto& [key, group] : groups_) {
-        if (group.is_classic()) continue;
-        for (auto& [id, member] : group.members) {
-            std::erase_if(member.partitions,
-                          [&](const std::string& each) { return topic_of(each) == topic; });
-        }
+void GroupChecker::forget_assignments(std::string_view topic, Group& group) {
+    if (group.is_classic()) return;
+    for (auto& [id, member] : group.members) {
+        if (member.epoch > group.generation) continue;  // It was assigned after the change.
+        std::erase_if(member.partitions,
+                      [&](const std::string& each) { return topic_of(each) == topic; });
     }
 }
 
@@ -79,6 +93,7 @@ void GroupChecker::violate(Invariant invariant, const Group& group, std::string 
 // --- States and generations.
 
 void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
+    for (const std::string& topic : recreated_.on(fact)) forget_assignments(topic, group);
     // A coordinator may fail to write the first record of a new classic group. The coordinator then
     // drops the group without emitting an event. By that time, the group may have reached
     // generation 1, if group.initial.rebalance.delay.ms is short.
@@ -204,6 +219,10 @@ void GroupChecker::check_owners(const Group& group, const std::string& id, const
         if (other_id == id || (group.is_classic() && other.epoch != member.epoch)) continue;
         for (const std::string& partition : member.partitions) {
             if (!other.partitions.contains(partition)) continue;
+            const bool may_be_old =
+                other.epoch < member.epoch &&
+                recreated_.unnoticed_by(group.id).contains(std::string(topic_of(partition)));
+            if (may_be_old) continue;
             violate(Invariant::kOneMemberPerPartition, group,
                     fmt::format("one member that has {}", partition),
                     fmt::format("{} and {}", other_id, id), other.assigned_at);

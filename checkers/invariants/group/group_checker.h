@@ -20,6 +20,23 @@ namespace assize::checkers {
 /// (KIP-848) uses this value.
 inline constexpr std::int32_t kEpochOfAbsentStaticMember = -2;
 
+/// The topics that were deleted and created again, and the groups that have not reacted to that
+/// yet. The coordinator of such a group may have old metadata. With the new protocol, it then still
+/// assigns the partitions of the earlier topic, which have the same names as the new ones.
+class RecreatedTopics {
+public:
+    void on(const model::TopicCreated& fact);
+    /// Returns the topics to which the group reacts with this change.
+    std::set<std::string> on(const model::GroupStateChanged& fact);
+    const std::set<std::string>& unnoticed_by(std::string_view group) {
+        return unnoticed_[std::string(group)];
+    }
+
+private:
+    std::set<std::string> created_;
+    std::map<std::string, std::set<std::string>> unnoticed_;  // Keyed by group.
+};
+
 /// Checks the states, members, assignments and commits of consumer groups, as their coordinators
 /// report them.
 ///
@@ -71,7 +88,7 @@ private:
     void on(const model::CommittedOffsetRemoved& fact, Group& group);
 
     void forget_groups(sim::ProcessId coordinator, std::string_view partition);
-    void forget_assignments(std::string_view topic);
+    void forget_assignments(std::string_view topic, Group& group);
     void check_step(const model::GroupStateChanged& fact, const Group& group);
     void check_stable(const Group& group);
     void check_owners(const Group& group, const std::string& id, const Member& member);
@@ -81,6 +98,7 @@ private:
 
     Violations& violations_;
     OffsetsTopic topic_;
+    RecreatedTopics recreated_;
     /// Keyed by coordinator and group id.
     std::map<std::pair<sim::ProcessId, std::string>, Group> groups_;
 };

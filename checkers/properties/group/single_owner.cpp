@@ -27,11 +27,7 @@ void SingleOwner::on_event(const Events& event) {
         Group& group = groups_[std::string(added->group)];
         group.removed_by(process_of(event)).erase(std::string(added->member));
     } else if (const auto* changed = event.as<model::GroupStateChanged>()) {
-        on(*changed, event);
-    } else if (const auto* applied = event.as<model::MetadataApplied>()) {
-        for (auto& [topic, each] : recreations_) {
-            if (applied->end > each.offset) each.applied_by.insert(process_of(event));
-        }
+        on(*changed);
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         note_coordinator(groups_[std::string(stored->group)], process_of(event),
                          stored->coordinator_epoch);
@@ -122,8 +118,7 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
 /// The KIP-848 protocol assigns partitions by topic id. It therefore does not wait for the owners
 /// of an earlier topic that had the same name.
 void SingleOwner::on(const model::TopicCreated& fact) {
-    if (!topics_.insert(fact.topic).second)
-        recreations_.insert_or_assign(fact.topic, Recreation{fact.offset});
+    recreated_.on(fact);
     for (auto& [id, group] : groups_) {
         if (group.is_classic) continue;
         group.last_with_old_topic[fact.topic] = group.epoch;
@@ -133,16 +128,14 @@ void SingleOwner::on(const model::TopicCreated& fact) {
 }
 
 /// A coordinator continues to assign the earlier topic until it learns of the new one.
-void SingleOwner::on(const model::GroupStateChanged& fact, const sim::Event& event) {
+void SingleOwner::on(const model::GroupStateChanged& fact) {
+    recreated_.on(fact);
     Group& group = groups_[std::string(fact.group)];
     group.is_classic = fact.protocol != "consumer";
     if (group.is_classic) return;
     group.epoch = std::max(group.epoch, fact.generation);
-    for (const auto& [topic, each] : recreations_) {
-        if (each.applied_by.contains(process_of(event))) continue;
-        std::int32_t& last = group.last_with_old_topic[topic];
-        last = std::max(last, fact.generation);
-    }
+    for (const std::string& topic : recreated_.unnoticed_by(fact.group))
+        group.last_with_old_topic[topic] = group.epoch;
 }
 
 void SingleOwner::note_coordinator(Group& group, std::string process, std::int32_t epoch) {
@@ -176,7 +169,10 @@ void SingleOwner::check(const std::string& group_id, const std::string& partitio
         return last != group.last_with_old_topic.end() && owner.generation <= last->second;
     };
     for (const auto& [other, owner] : owners) {
-        if (other == consumer || has_old_topic(owner) != has_old_topic(newest)) continue;
+        if (other == consumer) continue;
+        if (owner.generation != newest.generation &&
+            (has_old_topic(owner) || has_old_topic(newest)))
+            continue;
         const bool has_zombie = group.removed.contains(owner.member) ||
                                 group.removed.contains(newest.member) ||
                                 (group.is_classic && owner.generation != newest.generation);

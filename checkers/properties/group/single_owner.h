@@ -10,6 +10,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
+#include "checkers/invariants/group/group_checker.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "model/facts.h"
@@ -30,11 +31,10 @@ namespace assize::checkers {
 /// Source: `one_member_per_partition` and `one_consumer_per_partition`.
 class SingleOwner final : public PropertyChecker {
 public:
-    using Events =
-        EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
-                model::ConsumerRebalanceEnded, model::GroupMemberRemoved, model::GroupMemberAdded,
-                model::GroupStateChanged, model::CoordinatorLoaded, model::MemberAssigned,
-                model::TopicCreated, model::MetadataApplied>;
+    using Events = EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
+                           model::ConsumerRebalanceEnded, model::GroupMemberRemoved,
+                           model::GroupMemberAdded, model::GroupStateChanged,
+                           model::CoordinatorLoaded, model::MemberAssigned, model::TopicCreated>;
 
     /// Requires: The arguments must outlive this object. `box` must receive each event before this
     /// object does.
@@ -60,8 +60,8 @@ private:
     struct Group {
         bool is_classic = true;
         std::int32_t epoch = -1;  // The highest group epoch so far (KIP-848).
-        /// For each topic that was created again, the last group epoch whose assignment refers to
-        /// the earlier topic.
+        /// For each topic that was created again, the last group epoch whose assignment may refer
+        /// to the earlier topic.
         std::map<std::string, std::int32_t, std::less<>> last_with_old_topic = {};
         std::int32_t coordinator_epoch = -1;
         /// The process that coordinates the group in `coordinator_epoch`.
@@ -81,11 +81,6 @@ private:
             return former == former_coordinators.end() ? removed : former->second;
         }
     };
-    /// The latest creation of a topic whose name was used before.
-    struct Recreation {
-        std::int64_t offset;  // The offset of its record in the metadata log.
-        std::set<std::string> applied_by = {};
-    };
     struct Case {
         std::string group;
         std::string partition;
@@ -102,7 +97,7 @@ private:
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
     void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::TopicCreated& fact);
-    void on(const model::GroupStateChanged& fact, const sim::Event& event);
+    void on(const model::GroupStateChanged& fact);
     static void note_coordinator(Group& group, std::string process, std::int32_t epoch);
     static void tell(PropertyVerdict& verdict, const Case& found);
     void on_process_died(const sim::Event& event);
@@ -116,8 +111,7 @@ private:
     const RunConfig& setup_;
     const WhiteBox& box_;
     std::map<std::string, Group, std::less<>> groups_;
-    std::set<std::string> topics_;
-    std::map<std::string, Recreation> recreations_;  // Keyed by topic.
+    RecreatedTopics recreated_;
     std::vector<Case> cases_;
     std::int64_t assigned_ = 0;
     std::int64_t zombies_ = 0;

@@ -15,10 +15,10 @@ protected:
     void create(const std::string& id, std::int64_t offset) {
         tell("broker-1", model::TopicCreated{1, 1, offset, "orders", id}, {});
     }
-    void enter(std::int32_t epoch) {
+    void enter(std::int32_t epoch, std::string_view reason = "a member joined") {
         tell("broker-1",
              model::GroupStateChanged{"billing", "consumer", 0, epoch == 1 ? "" : "Stable",
-                                      "Stable", epoch, 2, "test"},
+                                      "Stable", epoch, 2, reason},
              {});
     }
     void own(std::string_view consumer, std::int32_t epoch) {
@@ -40,6 +40,7 @@ TEST_F(RecreatedTopicOwnersTest, get_the_old_partition_from_a_coordinator_with_o
 }
 
 TEST_F(RecreatedTopicOwnersTest, must_not_both_have_the_new_partition) {
+    enter(2, "subscriptions or topics changed");
     own("consumer-1", 2);
     own("consumer-2", 3);
     EXPECT_EQ(status(Property::kSingleOwner), "violated*");

@@ -118,16 +118,49 @@ void add_waits_for_old_epoch(Observation& seen) {
     }
 }
 
+/// Returns a cause if the incident is in a deleted topic, and began when the consumer's position
+/// was moved after the deletion. The leader of the new topic rejects a position from the old topic.
+/// The consumer may then use its new position at a broker that still serves the old topic.
+std::optional<Cause> move_by_new_topic(const Incident& incident, const state::Ledger& ledger) {
+    using enum model::PositionReason;
+    const auto& logs = ledger.logs().partitions();
+    const auto* deletion = ledger.logs().at(incident.partition).topic_deletion();
+    const bool is_moved = incident.position_by == kReset || incident.position_by == kTruncation;
+    const auto is_next = [&](const auto& log) { return log.before == incident.partition; };
+    if (!deletion || !is_moved || !incident.other || incident.other->assigned > deletion->event ||
+        incident.began < deletion->event || std::ranges::none_of(logs, is_next))
+        return std::nullopt;
+    return Cause{deletion->event,
+                 fmt::format("the topic was deleted and created again, and the position moved to "
+                             "offset {} while a broker still served the old {}",
+                             incident.began_at, ledger.partition_name(incident.partition))};
+}
+
 /// If a consumer found its position beyond the log end and moved back to the log end, returns the
 /// position that the consumer had before.
 std::optional<std::int64_t> position_before_truncation(const Incident& incident) {
     if (!incident.other || incident.position_by != model::PositionReason::kTruncation)
         return std::nullopt;
     const auto& turns = incident.other->turns;
-    const auto turn = std::ranges::find(turns, incident.began, &state::ReadSpan::Turn::event);
+    auto turn = std::ranges::find(turns, incident.began, &state::ReadSpan::Turn::event);
     if (turn == turns.begin() || turn == turns.end() || (turn - 1)->index != turn->index)
         return std::nullopt;
-    return (turn - 1)->position;
+    // The position can move back in several steps, if the leader changes in the meantime.
+    --turn;
+    while (turn != turns.begin() && turn->reason == model::PositionReason::kTruncation &&
+           (turn - 1)->index == turn->index)
+        --turn;
+    return turn->position;
+}
+
+/// Returns true if the consumer that sent `request` had received a record of the partition `number`
+/// by then.
+bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
+              std::uint32_t number) {
+    return std::ranges::any_of(ledger.read_spans().all(), [&](const state::ReadSpan& span) {
+        return span.reader == request.reader && span.partition == number &&
+               !span.deliveries.empty() && span.deliveries.front().event < request.began;
+    });
 }
 
 void observe_offset_of_deleted_topic(Observation& seen) {
@@ -137,6 +170,7 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         const std::int64_t position =
             each->other || !each->request ? each->began_at : each->request->offset;
         auto cause = position_in_deleted(seen, each->group, each->partition, position, each->began);
+        if (!cause) cause = move_by_new_topic(*each, ledger);
         if (const auto first = position_before_truncation(*each); first && !cause)
             cause = position_in_deleted(seen, each->group, each->partition, *first, each->began);
         if (cause) seen.add(*each, *cause);
@@ -147,8 +181,15 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         const auto& logs = ledger.logs().partitions();
         for (std::uint32_t number = ledger.find_partition(ledger.partition_name(each.partition));
              number < logs.size(); number = logs[number].before) {
-            const auto cause = position_in_deleted(seen, each.group, number, each.before->offset,
-                                                   each.after->written);
+            const auto cause_of = [&](const state::CommittedOffset* commit) {
+                return position_in_deleted(seen, each.group, number, commit->offset,
+                                           each.after->written);
+            };
+            auto cause = cause_of(each.before);
+            // The lower offset can be the old one too. A member retries its commit as long as one
+            // of its partitions is missing, and each attempt overwrites the next owner's offset.
+            if (!cause && each.request && !had_read(ledger, *each.request, number))
+                cause = cause_of(each.after);
             if (cause) seen.add(each, *cause);
         }
     }

@@ -10,6 +10,7 @@
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
+#include "checkers/invariants/group/group_checker.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/properties/property.h"
 #include "model/facts.h"
@@ -58,6 +59,10 @@ private:
     using Owners = std::map<std::string, Owner>;  // Keyed by consumer.
     struct Group {
         bool is_classic = true;
+        std::int32_t epoch = -1;  // The highest group epoch so far (KIP-848).
+        /// For each topic that was created again, the last group epoch whose assignment may refer
+        /// to the earlier topic.
+        std::map<std::string, std::int32_t, std::less<>> last_with_old_topic = {};
         std::int32_t coordinator_epoch = -1;
         /// The process that coordinates the group in `coordinator_epoch`.
         std::string coordinator = {};
@@ -92,6 +97,7 @@ private:
     void on(const model::ConsumerRebalanceEnded& fact, const sim::Event& event);
     void on(const model::CoordinatorLoaded& fact, const sim::Event& event);
     void on(const model::TopicCreated& fact);
+    void on(const model::GroupStateChanged& fact);
     static void note_coordinator(Group& group, std::string process, std::int32_t epoch);
     static void tell(PropertyVerdict& verdict, const Case& found);
     void on_process_died(const sim::Event& event);
@@ -105,6 +111,7 @@ private:
     const RunConfig& setup_;
     const WhiteBox& box_;
     std::map<std::string, Group, std::less<>> groups_;
+    RecreatedTopics recreated_;
     std::vector<Case> cases_;
     std::int64_t assigned_ = 0;
     std::int64_t zombies_ = 0;

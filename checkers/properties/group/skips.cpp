@@ -34,8 +34,8 @@ public:
     Skips search() {
         note_last_stretches();
         note_deliveries();
-        note_processed();
         note_last_commit();
+        note_processed();
         const auto& rows = ledger_.record_index().offsets(history_.partition);
         rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
             if (is_processed(offset, row)) return;
@@ -255,12 +255,12 @@ private:
     }
 
     void note_last_commit() {
-        const bool is_between = log().topic_deletion() && log().before != state::kNoNumber;
+        const bool is_recreated = log().before != state::kNoNumber;
         const auto* earlier =
-            is_between ? ledger_.logs().at(log().before).topic_deletion() : nullptr;
+            is_recreated ? ledger_.logs().at(log().before).topic_deletion() : nullptr;
         for (const CommitRequest& request : history_.commits->requests) {
-            // A commit for an earlier topic of this name does not oblige the group to process the
-            // records of this topic before its deletion.
+            // A commit for an earlier topic of this name says nothing about the records of this
+            // topic. If a member starts from such a commit, explain() finds the skip.
             if (earlier && request.began < earlier->event) continue;
             // Stop at the deletion of the topic, because later commits can belong to a new topic
             // with the same name.
@@ -269,11 +269,24 @@ private:
         }
     }
 
+    /// Returns true if a pipeline dropped the input, and has committed no offset beyond it. Such an
+    /// input does not show that the pipeline is done with the earlier inputs, because their
+    /// transaction may have been aborted.
+    bool is_dropped_without_commit(const state::Processing& input, const ReadSpan& span) const {
+        if (history_.inputs.empty() || (last_commit_ && input.offset < last_commit_->offset))
+            return false;
+        for (const state::Processing& each : span.processed) {
+            if (each.event == input.event) return true;
+        }
+        return false;
+    }
+
     void note_processed() {
-        for (const auto* processed : history_.processed) {
+        for (std::size_t i = 0; i < history_.processed.size(); ++i) {
             std::optional<state::Processing>& highest = highest_.emplace_back();
-            for (const state::Processing& each : *processed) {
-                if (!highest || each.offset > highest->offset) highest = each;
+            for (const state::Processing& each : *history_.processed[i]) {
+                if (highest && each.offset <= highest->offset) continue;
+                if (!is_dropped_without_commit(each, *history_.read_spans[i])) highest = each;
             }
         }
     }

@@ -1,6 +1,7 @@
 #include "scenarios/run/final_read.h"
 
 #include <algorithm>
+#include <optional>
 #include <set>
 
 #include "model/facts/trial.h"
@@ -83,9 +84,14 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
         emit_assigned(fiber.incarnation(), partition, span.begin);
     }
     drop_finished_spans(fiber, consumer, spans);
+    std::set<std::optional<model::TopicPartition>> corrupt;
     while (!spans.empty()) {
         const auto polled = consumer.poll(fiber, 200_ms);
         if (!polled) {
+            // Without this event, the checkers could not tell a corrupt log from a slow read.
+            if (polled.error().code == model::wire::ErrorCode::kCorruptMessage &&
+                corrupt.insert(polled.error().partition).second)
+                emit_poll_failed(fiber.incarnation(), polled.error());
             fiber.sleep(100_ms);
             continue;
         }

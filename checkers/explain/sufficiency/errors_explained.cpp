@@ -153,6 +153,17 @@ void ErrorsExplained::finish(const std::vector<ClientError>& errors,
         const ProducerSetup* producer = run_.setup().producer(each.client);
         if (consumer && consumer->membership) scope.group = consumer->membership->group;
         if (producer) scope.transactional_id = producer->transactional_id;
+        if (each.is_of_poll && each.error == "CORRUPT_MESSAGE") {
+            // No fault has damaged the batch, so a broker has stored or recovered it like that.
+            told.summary = fmt::format(
+                "{} read a corrupt batch, but no fault has damaged a log or "
+                "a message",
+                each.client);
+            findings_of(Property::kLogIntegrity, all)
+                .violations.push_back({Anomaly::kLocalInvariant, std::move(scope), each.event,
+                                       describe_as(std::move(told))});
+            continue;
+        }
         const Property property = !each.is_of_poll      ? Property::kTransactionProtocol
                                   : scope.group.empty() ? Property::kConsumersCatchUp
                                                         : Property::kGroupProtocol;

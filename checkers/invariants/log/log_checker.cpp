@@ -381,6 +381,19 @@ void LogChecker::on(const LogLoaded& fact, ReplicaRef replica_ref) {
     check_bounds(replica_ref);
 }
 
+namespace {
+
+/// Returns true if the broker's checkpoint of log start offsets may contain `start` from an earlier
+/// log. The checkpoint is written only periodically, and identifies a partition by its name.
+bool may_be_earlier_start(const PartitionEvents& events, BrokerId broker, Offset start) {
+    return events.was_deleted ||
+           std::ranges::any_of(events.drops, [&](const PartitionEvents::Drop& drop) {
+               return drop.broker == broker && drop.to < start && start <= drop.from;
+           });
+}
+
+}  // namespace
+
 void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replica_ref) {
     const ReplicaShadow& replica = replica_ref.replica;
     const Offset end_max =
@@ -411,6 +424,17 @@ void LogChecker::check_recovered(const LogLoaded& fact, const ReplicaRef& replic
                 fmt::format("the records up to {}, which no fault has hit", end_min.value()),
                 fmt::format("a log end of {}", fact.log_end));
     }
+    // Recovery must also keep the first records. In the metadata log, a snapshot may replace them.
+    const Offset start(fact.log_start);
+    const PartitionShadow& partition = replica_ref.partition;
+    if (may_be_empty || is_damaged || partition.label == kMetadataLabel ||
+        replica.end_of_records_below(std::min(left, start)) <= replica.log_start ||
+        damage_.undone_from(partition, fact.broker) ||
+        may_be_earlier_start(shadows_.events_of(partition.label), replica_ref.broker, start))
+        return;
+    violate(Invariant::kRecoveryKeepsPrefix, replica_ref,
+            fmt::format("the records from {}, which no fault has hit", replica.log_start.value()),
+            fmt::format("a log start of {}", fact.log_start));
 }
 
 /// Notes that a replica has lost its records from offset `from` onward. If the replica leads again

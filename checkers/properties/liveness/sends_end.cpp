@@ -8,6 +8,7 @@
 #include "checkers/core/witness.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/refusals.h"
+#include "checkers/properties/unchecked_records.h"
 
 namespace assize::checkers {
 
@@ -21,6 +22,21 @@ constexpr const char* kEachPartition = "each partition";
 
 std::int64_t whole_ms(sim::Duration duration) {
     return duration / sim::Duration::milliseconds(1);
+}
+
+/// Returns true if a partition has been writable since before the event. The cluster counts as
+/// recovered even if a partition has too few replicas for acks=all.
+bool was_writable_at(sim::EventId event, const std::string& partition, const RunState& run) {
+    // If the topic was recreated, the batch may be waiting for a partition of the old topic.
+    if (run.partition_history().with_label(partition).size() > 1) return false;
+    // After a loss of records, the producer may give a batch new sequence numbers, and the leader
+    // can reject the batch until it expires.
+    // Source: TransactionManager.canRetry.
+    const auto is_of_it = [&](const Loss& loss) { return loss.is_in(partition); };
+    if (std::ranges::any_of(run.losses().losses(), is_of_it)) return false;
+    const LossOracle::PartitionState* state = run.losses().in_force(partition);
+    return state && state->leader && std::ssize(state->isr) >= state->min_isr &&
+           state->decided_at < event;
 }
 
 }  // namespace
@@ -58,6 +74,7 @@ void SendsEnd::on_event(const Events& event) {
         return note_partition(*failed, event);
     const auto* invoked = event.as<model::SendInvoked>();
     const auto* ended = event.as<model::SendEnded>();
+    if (!invoked && !ended) return note_start(event);
     if (!event.emitter || (ended && open_.empty())) return;
     const std::string producer(trace_.name(event.emitter->process));
     if (invoked) {
@@ -115,6 +132,54 @@ void SendsEnd::check_progress(const model::SendEnded& fact, Late send) {
     }
 }
 
+void SendsEnd::note_start(const Events& event) {
+    if (const auto* changed = event.as<model::TransactionStateChanged>()) {
+        if (changed->to == "Ongoing" || changed->to.starts_with("Prepare")) {
+            in_transaction_.emplace(changed->transactional_id);
+        } else {
+            in_transaction_.erase(std::string(changed->transactional_id));
+        }
+    } else if (event.emitter) {
+        const std::string producer(trace_.name(event.emitter->process));
+        const auto* call = event.as<model::CallFailed>();
+        if (!call) starting_.erase(producer);
+        if (call && call->call == "initTransactions")
+            starting_.insert_or_assign(producer, event.id);
+    }
+}
+
+void SendsEnd::add_stuck_starts(const RunState& run, Findings& findings) const {
+    for (const auto& [producer, failed_at] : starting_) {
+        const ProducerSetup* setup = setup_.producer(producer);
+        const ProcessHistory::Process& process = processes_.find(producer);
+        // A transaction that does not end is a matter of liveness.transactions-close.
+        if (!recovered_at_ || !setup || !process.alive || process.paused ||
+            in_transaction_.contains(setup->transactional_id) || run.white_box().metadata_lost() ||
+            why_producer_is_refused(*setup, run) ||
+            run.access_refusals().why_refused(producer, processes_))
+            continue;
+        const sim::Duration waited = clock_.now() - std::max(*recovered_at_, process.starts.back());
+        const auto is_usable = [&](const std::string& partition) {
+            return was_writable_at(failed_at, partition, run) &&
+                   !damage_at_leader(partition, run) &&
+                   unreachable_address(*run.losses().in_force(partition)->leader, setup_).empty();
+        };
+        if (waited < std::max(setup->request_timeout * 2, kTimeToResume) ||
+            !std::ranges::all_of(run.partitions(), is_usable))
+            continue;
+        const auto describe = [producer, failed_at, waited](PropertyVerdict& verdict) {
+            verdict.summary = fmt::format(
+                "initTransactions of {} still times out long after the cluster has recovered",
+                producer);
+            verdict.expected = "a producer that writes again after healing";
+            verdict.observed = fmt::format("no producer id after {} ms", whole_ms(waited));
+            verdict.witness = {{failed_at, "violated here"}};
+        };
+        findings.violations.push_back(
+            {Anomaly::kLateSend, {.client = producer}, failed_at, describe});
+    }
+}
+
 Violation SendsEnd::violation_of(const Late& late) const {
     return {.anomaly = Anomaly::kLateSend,
             .scope = {.partition =
@@ -135,21 +200,8 @@ Findings SendsEnd::finish(const RunState& run) {
             run.losses().in_force(is_known ? each.stuck_in : each.send.failed_in);
         if (failed_in && failed_in->leader)
             each.unreachable = unreachable_broker(*failed_in->leader, setup_);
-        // The cluster counts as recovered even if a partition has too few replicas for acks=all. We
-        // must therefore check separately that the partition was writable.
         const auto is_writable = [&](const std::string& partition) {
-            // If the topic was recreated, the batch may be waiting for a partition of the old
-            // topic. The partition then does not count as writable.
-            if (run.partition_history().with_label(partition).size() > 1) return false;
-            // A partition that has lost records does not count as writable. After such a loss, the
-            // producer may give a batch new sequence numbers, and the leader can reject the batch
-            // until it expires.
-            // Source: TransactionManager.canRetry.
-            const auto is_of_it = [&](const Loss& loss) { return loss.is_in(partition); };
-            if (std::ranges::any_of(run.losses().losses(), is_of_it)) return false;
-            const LossOracle::PartitionState* state = run.losses().in_force(partition);
-            return state && state->leader && std::ssize(state->isr) >= state->min_isr &&
-                   state->decided_at < *each.ended_at;
+            return was_writable_at(*each.ended_at, partition, run);
         };
         if (is_known ? is_writable(each.stuck_in)
                      : std::ranges::all_of(run.partitions(), is_writable))
@@ -176,6 +228,7 @@ Findings SendsEnd::finish(const RunState& run) {
         .exposure = {{"ended", ended_}, {"late", std::ssize(late_)}, {"open", std::ssize(open_)}}};
     std::ranges::sort(late_, {}, [](const Late& late) { return late.send.invoked_at; });
     for (const Late& late : late_) findings.violations.push_back(violation_of(late));
+    add_stuck_starts(run, findings);
     if (!first_not_due) return findings;
     const auto describe = [this, first_not_due](PropertyVerdict& verdict) {
         verdict.summary =

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -20,14 +21,16 @@ namespace assize::checkers {
 /// A producer must also resume after healing. Suppose that a partition has been writable for
 /// kTimeToResume, and the producer has written nothing in that time. If a send then times out, the
 /// producer counts as stuck. This rule excludes transactional sends, because they also wait for
-/// their coordinator.
+/// their coordinator. A transactional producer counts as stuck if initTransactions() has timed out,
+/// and the producer still has no id after all partitions have been writable for kTimeToResume.
 ///
 /// Time during which the producer's process is paused does not count. If a producer crashes, all
 /// its sends end. The result is undecided if the run ends before an open send reaches its deadline.
 class SendsEnd final : public PropertyChecker {
 public:
     using Events = EventOf<model::SendInvoked, model::SendEnded, model::HealingEnded,
-                           model::ProducerBatchFailed>;
+                           model::ProducerBatchFailed, model::CallFailed, model::ProducerIdObtained,
+                           model::ProducerFailed, model::TransactionStateChanged>;
 
     /// The time that a producer may need to resume after healing. request.timeout.ms and
     /// socket.connection.setup.timeout.max.ms both default to 30 s, and we allow twice that time.
@@ -75,6 +78,8 @@ private:
     sim::Duration took(const std::string& producer, const Send& send) const;
     void note_partition(const model::ProducerBatchFailed& fact, const sim::Event& event);
     void check_progress(const model::SendEnded& fact, Late send);
+    void note_start(const Events& event);
+    void add_stuck_starts(const RunState& run, Findings& findings) const;
     Violation violation_of(const Late& late) const;
     void explain(const Late& late, PropertyVerdict& verdict) const;
 
@@ -89,6 +94,9 @@ private:
     /// The time of the last successful send after `recovered_at_`, for each producer and partition.
     std::map<std::pair<std::string, std::string>, sim::Instant> progress_;
     std::vector<Late> stuck_;
+    /// The last timeout of initTransactions() for each producer that still waits for its id.
+    std::map<std::string, sim::EventId> starting_;
+    std::set<std::string> in_transaction_;  // The transactional ids with an unfinished transaction.
 };
 
 }  // namespace assize::checkers

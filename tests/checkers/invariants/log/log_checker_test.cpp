@@ -100,6 +100,23 @@ TEST_F(LogCheckerTest, power_loss_loses_nothing_that_was_flushed) {
     EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
 }
 
+TEST_F(LogCheckerTest, recovery_keeps_the_first_records_if_they_were_durable) {
+    told.lose_power(2);
+    told.load(2, {.log_end = 10, .log_start = 10, .high_watermark = 10});
+    EXPECT_EQ(told.violated(), "");
+    told.crash(1);
+    told.load(1, {.log_end = 20, .log_start = 10, .high_watermark = 10});
+    EXPECT_EQ(told.violated(), "recovery_keeps_prefix");
+}
+
+TEST_F(LogCheckerTest, a_checkpoint_may_have_the_log_start_from_before_a_truncation) {
+    told.truncate(1, {.from = 20, .to = 10});
+    told.append(1, {.base = 10, .end = 20, .epoch = 2});
+    told.crash(1);
+    told.load(1, {.log_end = 20, .log_start = 15, .high_watermark = 15});
+    EXPECT_EQ(told.violated(), "");
+}
+
 TEST_F(LogCheckerTest, nothing_comes_back_that_was_never_there) {
     told.crash(2);
     told.load(2, {.log_end = 15});

@@ -162,6 +162,28 @@ TEST(StuckProducer, is_rejected_only_if_its_partition_was_writable_for_a_minute)
     EXPECT_EQ(after_timeout(Duration::seconds(10), {1}), Status::kHeld);
 }
 
+/// Returns true if a producer counts as stuck. Its initTransactions() times out `after` the
+/// recovery of the cluster, which has that ISR.
+bool is_stuck_at_start(Duration after, const ToldTrial::Brokers& isr, bool gets_id) {
+    RunConfig setup = ToldTrial::usual();
+    setup.producers[0].transactional_id = "pay";
+    ToldTrial trial(setup);
+    trial.begin();
+    trial.elect(1, 1, isr);
+    trial.healed(true);
+    trial.wait(after);
+    trial.tell("producer-1", model::CallFailed{"initTransactions", "REQUEST_TIMED_OUT", ""});
+    if (gets_id) trial.tell("producer-1", model::ProducerIdObtained{"pay", 7, 0, ""});
+    return trial.about(Property::kSendsEnd).status == Status::kViolated;
+}
+
+TEST(StuckProducer, must_get_its_id_within_a_minute_if_all_partitions_are_writable) {
+    EXPECT_TRUE(is_stuck_at_start(Duration::seconds(60), {1, 2}, false));
+    EXPECT_FALSE(is_stuck_at_start(Duration::seconds(60), {1, 2}, true));
+    EXPECT_FALSE(is_stuck_at_start(Duration::seconds(50), {1, 2}, false));
+    EXPECT_FALSE(is_stuck_at_start(Duration::seconds(60), {1}, false));
+}
+
 // --- What cannot be told.
 
 TEST_F(SendsEndTest, a_run_that_ends_before_the_time_is_up_is_undecided) {

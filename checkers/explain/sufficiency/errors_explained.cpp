@@ -156,7 +156,7 @@ void ErrorsExplained::finish(const std::vector<ClientError>& errors,
         if (each.is_of_poll && each.error == "CORRUPT_MESSAGE") {
             // No fault has damaged the batch, so a broker has stored or recovered it like that.
             told.summary = fmt::format(
-                "{} read a corrupt batch, but no fault has damaged a log or "
+                "{} got a corrupt batch, but no fault has damaged a log or "
                 "a message",
                 each.client);
             findings_of(Property::kLogIntegrity, all)

@@ -263,7 +263,8 @@ TEST(ErrorsExplained, a_corrupt_batch_needs_a_fault_that_damages_data) {
         CalmTrial trial;
         trial.fault(action);
         trial.tell("consumer-1", model::CallFailed{"poll", "CORRUPT_MESSAGE", "orders-0"});
-        EXPECT_EQ(trial.found(Property::kLogIntegrity, "corrupt batch").empty(), action == "corrupt");
+        EXPECT_EQ(trial.found(Property::kLogIntegrity, "corrupt batch").empty(),
+                  action == "corrupt");
     }
 }
 

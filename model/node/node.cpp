@@ -84,7 +84,10 @@ public:
                 setup.config.bug) {
         controls_.view_ = this;
     }
-    ~Node() override { controls_.view_ = nullptr; }
+    ~Node() override {
+        // The next incarnation may have started while this one was unwinding.
+        if (controls_.view_ == this) controls_.view_ = nullptr;
+    }
 
     void run(sim::Fiber& fiber);
 

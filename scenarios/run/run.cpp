@@ -361,7 +361,7 @@ bool Run::heal() {
     operator_->remove_quotas();
     RecoveryCheck recovery_check(*world_, living_);
     const bool whole = await(plan_.phases.healing.within, [&] {
-        // The nodes outside the core have only just been killed, so let their processes end first.
+        // Until the killed nodes have unwound, their views still say that they run.
         if (plan_.phases.healing.heal_all_if_needed && simulation_.now() > healed_at &&
             living_.size() < world_->nodes().size() && recovery_check.lacks_candidate()) {
             living_ = {world_->nodes().begin(), world_->nodes().end()};

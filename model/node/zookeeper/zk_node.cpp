@@ -17,7 +17,10 @@ public:
         : setup_(std::move(setup)), controls_(controls), cpu_(setup_.cpu) {
         controls_.view_ = this;
     }
-    ~ZkNode() override { controls_.view_ = nullptr; }
+    ~ZkNode() override {
+        // The next incarnation may have started while this one was unwinding.
+        if (controls_.view_ == this) controls_.view_ = nullptr;
+    }
 
     void run(sim::Fiber& fiber);
 

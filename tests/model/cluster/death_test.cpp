@@ -159,6 +159,18 @@ TEST(ClusterDeath, a_broker_registers_at_once_though_the_controller_that_it_knew
     });
 }
 
+TEST(ClusterDeath, a_node_that_restarts_at_the_instant_of_its_crash_has_a_view) {
+    for (const ClusterConfig& config :
+         {ClusterConfig::separate(3, 3), ClusterConfig::with_zookeeper(3, 1)}) {
+        ClusterWorld world(config);
+        ASSERT_TRUE(world.start());
+        world.cluster().crash("broker-1");
+        world.cluster().restart("broker-1");
+        world.sim().run_for(1_us);
+        EXPECT_NE(world.cluster().view("broker-1"), nullptr);
+    }
+}
+
 TEST(ClusterDeath, a_paused_leader_resumes_and_becomes_a_follower) {
     in_50_worlds([](DeathWorld& world) {
         const BrokerId leader = *world.cluster().leader_of({"orders", 0});

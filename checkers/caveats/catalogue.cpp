@@ -33,6 +33,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kReassignmentDropsIsr, &kReassignmentRecreatesDeletedLog, &kRebootstrapDisabled,
     &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger,
     &kRegistrationBlockedByOwnSession, &kRepeatedMarkerForgottenProducer,
+    &kRemovedReplicaKeepsLog,
     &kReplacedCoordinatorAnswers, &kResetToLatest, &kRestartUnnoticed, &kSessionTimeoutOutOfRange,
     &kSingleControllerLosesMetadata, &kSplitBatchOvertaken, &kStaleIsrExpansion, &kStaleMinIsr,
     &kStaticLeaderMissesPartitions, &kStaticMemberLeavesWhileProcessing,

@@ -26,6 +26,7 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
     kReassignmentRecreatesDeletedLog, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession, kRepeatedMarkerForgottenProducer,
+    kRemovedReplicaKeepsLog,
     kReplacedCoordinatorAnswers, kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange,
     kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr,
     kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,

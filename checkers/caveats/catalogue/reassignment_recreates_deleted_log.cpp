@@ -14,15 +14,11 @@ void observe_reassignment_recreates_deleted_log(Observation& seen) {
         if (!replica.refused_at) continue;
         const auto& [partition, broker] = key;
         const Cause cause{
-            replica.created_at,
+            replica.since,
             fmt::format("a reassignment created {} on {} while its topic was being deleted",
                         partition, seen.setup().node_name(broker)),
             {{*replica.refused_at, "it refuses the new topic"}}};
-        add_impaired(seen, partition, cause);
-        const LossOracle::PartitionState* state = seen.losses().in_force(partition);
-        if (!state || state->leader != broker) continue;
-        seen.add({Anomaly::kConsumerBehind}, {.partition = partition}, cause);
-        add_unwritable(seen, partition, cause);
+        add_refused_replica(seen, partition, broker, cause);
     }
 }
 

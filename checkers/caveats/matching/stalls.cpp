@@ -51,6 +51,15 @@ void add_impaired(Observation& seen, const std::string& partition, const Cause& 
     if (state && std::ssize(state->isr) < state->min_isr) add_unwritable(seen, partition, cause);
 }
 
+void add_refused_replica(Observation& seen, const std::string& partition, std::int32_t broker,
+                         const Cause& cause) {
+    add_impaired(seen, partition, cause);
+    const LossOracle::PartitionState* state = seen.losses().in_force(partition);
+    if (!state || state->leader != broker) return;
+    seen.add({Anomaly::kConsumerBehind}, {.partition = partition}, cause);
+    add_unwritable(seen, partition, cause);
+}
+
 void add_stuck_node(Observation& seen, const std::string& node, const Cause& cause) {
     seen.add({Anomaly::kNoRecovery}, {.node = node}, cause);
     const auto is_it = [&](std::int32_t id) { return seen.setup().node_name(id) == node; };

@@ -1,5 +1,7 @@
 #include "checkers/caveats/trackers/recreated_replicas.h"
 
+#include <algorithm>
+
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
@@ -13,23 +15,66 @@ bool RecreatedReplicas::is_reassigned_during_deletion(const model::LeaderAndIsrS
            !(partition->second.adding.empty() && partition->second.removing.empty());
 }
 
+std::int64_t RecreatedReplicas::registration_of(std::int32_t broker) const {
+    const auto& registrations = run_.white_box().zookeeper()->znodes().registrations();
+    const auto found = registrations.find(broker);
+    return found == registrations.end() ? -1 : found->second;
+}
+
+void RecreatedReplicas::note_deletion(const model::StopReplicaHandled& fact) {
+    const auto& topics = run_.white_box().zookeeper()->znodes().topics();
+    const auto topic = topics.find(fact.topic);
+    if (topic == topics.end() || !topic->second.deleted_at) return;
+    const auto partition = topic->second.partitions.find(fact.partition);
+    if (partition == topic->second.partitions.end()) return;
+    const std::string label = label_in(fact);
+    for (auto& [key, held] : held_) {
+        if (key.first == label && held.topic_id == partition->second.topic_id &&
+            std::ranges::count(partition->second.replicas, key.second) == 0)
+            held.left_out_at = topic->second.deleted_at;
+    }
+}
+
+void RecreatedReplicas::note_refusal(const Key& key, std::int32_t controller_epoch,
+                                     sim::EventId event) {
+    const auto found = replicas_.find(key);
+    if (found != replicas_.end() && !found->second.refused_at) found->second.refused_at = event;
+    const auto held = held_.find(key);
+    if (held == held_.end() || !held->second.left_out_at) return;
+    // One controller repeats a request for as long as the broker keeps its registration. Without
+    // a change of either, the request to delete the log must therefore have arrived.
+    if (held->second.controller_epoch != controller_epoch ||
+        held->second.registration != registration_of(key.second))
+        strays_.try_emplace(key, Replica{*held->second.left_out_at, event});
+}
+
 void RecreatedReplicas::on_event(const Events& event) {
     const auto key_of = [](const auto& fact) { return Key(label_in(fact), fact.broker); };
+    const auto held_after = [&](const auto& fact) {
+        return Held{fact.topic_id, fact.controller_epoch, registration_of(fact.broker)};
+    };
     if (const auto* sent = event.as<model::LeaderAndIsrSent>()) {
         if (is_reassigned_during_deletion(*sent))
             reassigned_.emplace(sent->topic_id, sent->partition);
+        // The broker may create the log, and die before it has handled the whole request.
+        held_.try_emplace(key_of(*sent), held_after(*sent));
     } else if (const auto* stopped = event.as<model::StopReplicaHandled>()) {
-        if (stopped->deletes && stopped->error == "NONE") replicas_.erase(key_of(*stopped));
+        if (!stopped->deletes || stopped->error != "NONE") return;
+        replicas_.erase(key_of(*stopped));
+        held_.erase(key_of(*stopped));
+        strays_.erase(key_of(*stopped));
+        note_deletion(*stopped);
     } else if (const auto& handled = *event.as<model::LeaderAndIsrHandled>();
                handled.error == "INCONSISTENT_TOPIC_ID") {
-        const auto found = replicas_.find(key_of(handled));
-        if (found != replicas_.end() && !found->second.refused_at)
-            found->second.refused_at = event.id;
+        note_refusal(key_of(handled), handled.controller_epoch, event.id);
     } else if (handled.error == "NONE") {
+        const Key key = key_of(handled);
+        held_.insert_or_assign(key, held_after(handled));
+        strays_.erase(key);
         if (reassigned_.contains({handled.topic_id, handled.partition})) {
-            replicas_.try_emplace(key_of(handled), Replica{event.id});
-        } else if (!replicas_.empty()) {
-            replicas_.erase(key_of(handled));
+            replicas_.try_emplace(key, Replica{event.id});
+        } else {
+            replicas_.erase(key);
         }
     }
 }

@@ -13,8 +13,8 @@
 
 namespace assize::checkers {
 
-/// Tracks the replicas that a reassignment created while their topic was being deleted, and that
-/// were not deleted afterwards.
+/// Tracks the replicas that outlive their topic because of a reassignment. The reassignment either
+/// created them during the deletion, or removed them earlier without reaching their brokers.
 /// Requires: The cluster uses ZooKeeper.
 class RecreatedReplicas {
 public:
@@ -24,7 +24,8 @@ public:
     /// Identifies a replica by its partition, such as "orders-0", and its broker.
     using Key = std::pair<std::string, std::int32_t>;
     struct Replica {
-        sim::EventId created_at;
+        /// The event that created the replica again, or the deletion that left the replica out.
+        sim::EventId since;
         /// The first time that the broker rejected the partition of a new topic with the same name.
         std::optional<sim::EventId> refused_at = std::nullopt;
     };
@@ -33,15 +34,32 @@ public:
 
     void on_event(const Events& event);
     const std::map<Key, Replica>& all() const { return replicas_; }
+    /// Returns the removed replicas whose logs made their brokers reject a new topic.
+    const std::map<Key, Replica>& strays() const { return strays_; }
 
 private:
+    /// A replica of which a controller has told its broker, and which the broker has not deleted.
+    struct Held {
+        std::string topic_id;
+        std::int32_t controller_epoch;
+        std::int64_t registration;
+        /// The deletion of the topic, if the replica had left the assignment by then.
+        std::optional<sim::EventId> left_out_at = std::nullopt;
+    };
+
     bool is_reassigned_during_deletion(const model::LeaderAndIsrSent& fact) const;
+    /// Returns the czxid of the broker's znode, or -1 if the broker is not registered.
+    std::int64_t registration_of(std::int32_t broker) const;
+    void note_deletion(const model::StopReplicaHandled& fact);
+    void note_refusal(const Key& key, std::int32_t controller_epoch, sim::EventId event);
 
     const RunState& run_;
     /// The partitions that were being reassigned while their topic was being deleted, as pairs of a
     /// topic id and a partition index.
     std::set<std::pair<std::string, std::int32_t>> reassigned_;
     std::map<Key, Replica> replicas_;
+    std::map<Key, Held> held_;
+    std::map<Key, Replica> strays_;
 };
 
 }  // namespace assize::checkers

@@ -222,6 +222,26 @@ TEST_F(CaveatsWithZooKeeper, only_a_log_that_a_reassignment_created_in_a_deletio
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"}), "");
 }
 
+TEST_F(CaveatsWithZooKeeper, a_removed_log_is_explained_only_if_its_broker_could_miss_the_removal) {
+    const auto handle = [&](const char* id, std::int32_t epoch, std::string_view error) {
+        trial.tell("broker-3",
+                   model::LeaderAndIsrHandled{3, epoch, "orders", 0, id, 1, 0, 0, {1}, error});
+    };
+    const auto after_refusal = [&](std::int32_t controller_epoch) {
+        trial.tell("broker-2", model::StopReplicaHandled{2, 1, "orders", 0, -2, true, "NONE"});
+        handle("new", controller_epoch, "INCONSISTENT_TOPIC_ID");
+        return trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"});
+    };
+    handle("orders-id", 1, "NONE");
+    znodes.put("/admin/delete_topics/orders").commit(1);
+    EXPECT_EQ(after_refusal(2), "");  // The replica is still in the assignment.
+    znodes.decide(1, 1, {1, 2});
+    znodes.assign({1, 2});
+    EXPECT_EQ(after_refusal(1), "");
+    EXPECT_EQ(after_refusal(2), "removed-replica-keeps-log");
+    EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-1"}), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, an_ensemble_without_a_majority_explains_that_nothing_recovers) {
     trial.crash("zookeeper-1");
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");

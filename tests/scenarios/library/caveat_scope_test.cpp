@@ -292,6 +292,7 @@ const std::vector<Pairing> kPairings{
     {"rebootstrap-reaches-stale-leader", kAfter, {kDuplicate, kRepeat}},
     {"rebootstrap-waits-for-trigger", kBefore, {kSkip}},
     {"registration-blocked-by-own-session", kAfter, {kSkip}},
+    {"removed-replica-keeps-log", kAfter, {kSkip}},
     {"repeated-marker-forgotten-producer", kAfter, {kStuckGroup}},
     {"replaced-coordinator-answers", kAfter, {kSkip}},
     {"reset-to-latest", kAfter, {kSkip}},

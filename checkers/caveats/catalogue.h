@@ -26,13 +26,13 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kProducerSnapshotKeepsOneBatch, kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
     kReassignmentRecreatesDeletedLog, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession, kRepeatedMarkerForgottenProducer,
-    kRemovedReplicaKeepsLog,
-    kReplacedCoordinatorAnswers, kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange,
-    kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr,
-    kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
-    kStaticMemberSkipsSecondRound, kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped,
-    kTopicRecreated, kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap,
-    kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kRemovedReplicaKeepsLog, kReplacedCoordinatorAnswers, kResetToLatest, kRestartUnnoticed,
+    kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata, kSplitBatchOvertaken,
+    kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
+    kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound,
+    kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped, kTopicRecreated,
+    kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection,
+    kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

@@ -91,19 +91,35 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
 }
 
 /// Handles an injected DUPLICATE_SEQUENCE_NUMBER, which the producer treats as a success. The send
-/// is acknowledged without an offset, although its records were not written.
+/// is acknowledged without an offset, although its records were not committed. They may have been
+/// written, but the next leader need not have them.
 void add_pretended_write(Observation& seen, const InventedError& answer) {
     const state::Ledger& ledger = seen.ledger();
-    const Cause cause = cause_in(answer, "although the records were not written");
     for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
-        if (batch.appends > 0 || batch.base_offset != state::kNoOffset) return;
-        seen.add({Anomaly::kLostWrite},
-                 {.partition = answer.partition,
-                  .offsets = Range::of(state::kNoOffset),
-                  .client = answer.client},
-                 cause);
+        if (batch.base_offset != state::kNoOffset) return;
+        const Cause cause =
+            cause_in(answer, batch.appends == 0 ? "although the records were not written"
+                                                : "although the records were not committed");
         ledger.sends().for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {
-            add_uses_of_send(seen, {batch.producer, number}, cause);
+            const state::SendRef send{batch.producer, number};
+            std::vector<std::int64_t> offsets;
+            bool was_committed = false;
+            ledger.record_index().for_each_location(send, [&](const state::RecordLocation& each) {
+                offsets.push_back(each.offset);
+                if (each.written == state::kNoNumber) return;
+                const sim::EventId committed = ledger.logs().written()[each.written].committed;
+                was_committed |= committed != state::kNoEvent && committed < answer.invented;
+            });
+            if (was_committed) return;
+            if (batch.appends == 0) offsets.push_back(state::kNoOffset);
+            for (const std::int64_t offset : offsets) {
+                seen.add({Anomaly::kLostWrite},
+                         {.partition = answer.partition,
+                          .offsets = Range::of(offset),
+                          .client = answer.client},
+                         cause);
+            }
+            add_uses_of_send(seen, send, cause);
         });
     });
 }

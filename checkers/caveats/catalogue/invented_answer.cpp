@@ -97,9 +97,12 @@ void add_pretended_write(Observation& seen, const InventedError& answer) {
     const state::Ledger& ledger = seen.ledger();
     for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
         if (batch.base_offset != state::kNoOffset) return;
-        const Cause cause =
-            cause_in(answer, batch.appends == 0 ? "although the records were not written"
-                                                : "although the records were not committed");
+        Cause cause = cause_in(answer, "although the records were not written");
+        if (batch.appends > 0) {
+            cause = cause_in(answer, "although the records were not committed");
+            // A loss dates from the election that dropped the batch, which may precede the answer.
+            cause.event = batch.first_sent;
+        }
         ledger.sends().for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {
             const state::SendRef send{batch.producer, number};
             std::vector<std::int64_t> offsets;

@@ -83,11 +83,13 @@ TEST(InventedAnswer, that_is_retriable_explains_no_duplicate_and_no_loss) {
     EXPECT_EQ(caveats_after(told, Anomaly::kLostWrite), "");
 }
 
-TEST(InventedAnswer, of_a_duplicate_explains_a_loss_only_if_the_batch_was_not_written) {
+TEST(InventedAnswer, of_a_duplicate_explains_a_loss_only_if_the_batch_was_not_committed) {
     const InventedCase unwritten{.error = "DUPLICATE_SEQUENCE_NUMBER", .is_written = false};
     EXPECT_EQ(caveats_after(unwritten, Anomaly::kLostWrite, -1), "invented-answer");
     EXPECT_EQ(caveats_after(unwritten, Anomaly::kLostWrite, 0), "");
     EXPECT_EQ(caveats_after({"DUPLICATE_SEQUENCE_NUMBER"}, Anomaly::kLostWrite, -1), "");
+    EXPECT_EQ(caveats_after({"DUPLICATE_SEQUENCE_NUMBER"}, Anomaly::kLostWrite), "invented-answer");
+    EXPECT_EQ(caveats_after({"DUPLICATE_SEQUENCE_NUMBER"}, Anomaly::kLostWrite, 1), "");
 }
 
 TEST(InventedAnswer, out_of_range_explains_no_reset_of_a_consumer_that_read_on) {

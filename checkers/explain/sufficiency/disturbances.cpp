@@ -112,6 +112,11 @@ void Disturbances::on_event(const Events& event) {
         controller_ = name;
     } else if (const auto* leads = event.as<model::BecameLeader>()) {
         if (leads->leader_epoch.value() > 0) add("a leader change to", Disturbance::kHandover);
+    } else if (const auto* reverted = event.as<model::IsrChangeReverted>()) {
+        // The leader does not know that the caught-up follower is stopping, so its high watermark
+        // waits for it until the next write. Source: Kafka, Partition.maybeIncrementLeaderHW.
+        if (reverted->error == "INELIGIBLE_REPLICA")
+            add("a refused expansion of the ISR by", Disturbance::kAllSteps);
     } else if (event.as<sim::ProcessStarted>()) {
         add("the start of",
             Disturbance::kReconnect | (setup.is_node(name) ? 0u : Disturbance::kRebalance));

@@ -38,11 +38,12 @@ struct Disturbance {
 /// Collects the disturbances of a run.
 class Disturbances {
 public:
-    using Events = EventOf<sim::ProcessStarted, sim::ProcessDied, model::FaultBegan,
-                           model::FaultEnded, model::BecameLeader, model::IsrCommitted,
-                           model::ControllerActivated, model::LogDirectoryFailed,
-                           model::QuotaCharged, model::ClientRefused, model::LoginFailed,
-                           model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
+    using Events =
+        EventOf<sim::ProcessStarted, sim::ProcessDied, model::FaultBegan, model::FaultEnded,
+                model::BecameLeader, model::IsrCommitted, model::IsrChangeReverted,
+                model::ControllerActivated, model::LogDirectoryFailed, model::QuotaCharged,
+                model::ClientRefused, model::LoginFailed, model::ProducerFailed, model::CallFailed,
+                model::ConsumerRebalanceBegan>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.
     explicit Disturbances(const OutageEvidence& evidence) : evidence_(evidence) {}

@@ -165,6 +165,22 @@ TEST(StallsExplained, a_follower_that_has_restarted_may_hold_up_writes_until_it_
     }
 }
 
+TEST(StallsExplained, a_stopping_follower_may_hold_up_writes_if_its_leader_wants_it_in_the_isr) {
+    for (const std::string_view error : {"INELIGIBLE_REPLICA", "OPERATION_NOT_ATTEMPTED"}) {
+        using model::BrokerId;
+        CalmTrial trial;
+        trial.fault("shut_down", "broker-3");
+        trial.tell("broker-1", model::IsrChangeReverted{BrokerId(1),
+                                                        ToldTrial::kTopicId,
+                                                        model::LeaderEpoch(0),
+                                                        model::PartitionEpoch(0),
+                                                        {BrokerId(1), BrokerId(2)},
+                                                        error});
+        trial.stall_write(9_s);
+        EXPECT_EQ(trial.late().empty(), error == "INELIGIBLE_REPLICA");
+    }
+}
+
 TEST(StallsExplained, sends_that_the_application_aborts_are_no_stall) {
     CalmTrial trial;
     for (std::int64_t send = 1; send <= 9; ++send) {

@@ -25,6 +25,10 @@ bool may_be_idle(const FaultPlan& plan) {
     return plan.drawn || plan.optional;
 }
 
+const fault::CreateTopic* drawn_creation(const FaultPlan& plan) {
+    return plan.drawn ? std::get_if<fault::CreateTopic>(&plan.action) : nullptr;
+}
+
 bool needs_answers(const FaultPlan& plan) {
     const auto* message = std::get_if<fault::Message>(&plan.action);
     return message && message->side == fault::Message::Side::kResponse &&
@@ -191,6 +195,7 @@ void FaultDriver::ask(FaultProgress& course) {
     course.state = FaultProgress::State::kAsked;
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
         state_answer(fiber, course, course.effect->what, course.effect->ask(fiber, admin));
+        course.was_slow = world_.simulation().now() - course.began_at >= Operator::kRequestTimeout;
         course.state = FaultProgress::State::kBegun;
         if (healed_ || course.withdrawn_at || !course.effect->ask_back) return end(course);
         last(course);
@@ -397,6 +402,30 @@ void FaultDriver::note_if_cut_short(const FaultProgress& course) {
 void FaultDriver::tend(const std::set<std::string>& living) {
     down_counts_.tend();
     node_restarts_.tend(living);
+}
+
+/// Other changes are not undone twice, because that would repair a node that missed the first undo.
+bool FaultDriver::is_undo_in_doubt(const FaultProgress& course) {
+    return course.plan->drawn && began(course) && course.effect->ask_back &&
+           (course.was_slow || !course.error.empty());
+}
+
+bool FaultDriver::may_need_repair() const {
+    return std::ranges::any_of(courses_, [](const FaultProgress& each) {
+        return is_undo_in_doubt(each) || drawn_creation(*each.plan);
+    });
+}
+
+void FaultDriver::repair() {
+    operator_.begin([this](sim::Fiber& fiber, model::client::Admin& admin) {
+        for (const FaultProgress& each : courses_) {
+            if (is_undo_in_doubt(each)) each.effect->ask_back(fiber, admin);
+            const auto* create = drawn_creation(*each.plan);
+            if (!create || world_.registration({create->topic.name, 0})) continue;
+            if (admin.create_topic(fiber, new_topic(create->topic)))
+                notes_.push_back("the operator created " + create->topic.name + " after healing");
+        }
+    });
 }
 
 // --- Faults without effect.

@@ -79,6 +79,12 @@ public:
     void heal(const std::set<std::string>& living);
     /// Restarts the nodes in `living` that exited on their own. Called repeatedly after heal().
     void tend(const std::set<std::string>& living);
+    /// Returns true if a random fault may have left a change behind that was meant to be temporary.
+    /// Requires: heal() was called, and the operator's jobs have ended.
+    bool may_need_repair() const;
+    /// Starts a job in which the operator undoes those changes again, and creates the topics that
+    /// random faults have deleted but failed to create again. Hand-written faults are left alone.
+    void repair();
 
     // --- Sessions with real clients. Call these between load() and heal(), outside of all fibers.
 
@@ -154,6 +160,9 @@ private:
         std::optional<sim::Instant> armed_at = std::nullopt;
         std::optional<sim::Instant> ended_at = std::nullopt;
         std::optional<sim::Instant> withdrawn_at = std::nullopt;
+        /// True if an attempt of the fault's admin request may have timed out. A broker can still
+        /// carry out that attempt after the fault has been undone.
+        bool was_slow = false;
 
         bool awaits_event() const { return when && state == State::kToCome && !withdrawn_at; }
     };
@@ -179,6 +188,7 @@ private:
     std::optional<std::string> why_idle(const FaultProgress& course) const;
     std::string why_waiting(const FaultProgress& course) const;
     static bool began(const FaultProgress& course);
+    static bool is_undo_in_doubt(const FaultProgress& course);
 
     World& world_;
     Operator& operator_;

@@ -156,6 +156,7 @@ private:
     bool do_faults();
     bool find_living();
     bool heal();
+    void await_operator(bool is_whole);
     void drain_pipelines();
     void await_replication(const RecoveryCheck& recovery_check, sim::Instant healed_at);
     bool final_check();
@@ -379,7 +380,7 @@ bool Run::heal() {
         result_.notes.push_back(*note);
     }
     state(healed);
-    await(kOperatorLimit, [&] { return operator_->jobs() == 0; });
+    await_operator(whole);
     const bool ended =
         await(workload_->longest_send(), [&] { return workload_->sends_have_ended(); });
     if (has_to_stop()) return false;
@@ -388,6 +389,17 @@ bool Run::heal() {
     if (!go_on(kSettling + options_.quiet_period)) return false;
     if (whole) await_replication(recovery_check, healed_at);
     return !has_to_stop();
+}
+
+/// Waits for the operator's requests. If faults have defeated some of them, the operator then makes
+/// up for that, because clients cannot finish without their topic or their access.
+void Run::await_operator(bool is_whole) {
+    const auto is_idle = [&] { return operator_->jobs() == 0; };
+    if (!await(kOperatorLimit, is_idle) || !is_whole || !faults_->may_need_repair()) return;
+    go_on(kSettling);  // Lets the brokers carry out the requests that the operator has given up on.
+    faults_->repair();
+    operator_->remove_quotas();  // Undoing a change of a quota restores the quota of the plan.
+    await(kOperatorLimit, is_idle);
 }
 
 /// Waits until the high watermarks have reached the log end offsets, because the final read stops

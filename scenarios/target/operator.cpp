@@ -22,7 +22,7 @@ void Operator::begin(Job job) {
         model::config::AdminConfig config;
         config.release = world_.plan().cluster.release();
         config.security = world_.logins().security_of(kOperatorUser);
-        config.request_timeout = 5_s;
+        config.request_timeout = kRequestTimeout;
         config.default_api_timeout = 30_s;
         model::client::Admin admin(fiber, world_.bootstrap(), config);
         job(fiber, admin);

@@ -16,6 +16,8 @@ class Operator {
 public:
     /// A job that uses an admin client. A job may block.
     using Job = std::function<void(sim::Fiber&, model::client::Admin&)>;
+    /// The time after which the admin client gives up on one attempt of a request.
+    static constexpr sim::Duration kRequestTimeout = sim::Duration::seconds(5);
 
     /// Requires: `world` must outlive this object, and this object must exist as long as the
     /// simulation runs.

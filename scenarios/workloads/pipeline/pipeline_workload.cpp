@@ -217,6 +217,9 @@ bool PipelineWorker::transform_all(sim::Fiber& fiber, const Records& records) {
 
 bool PipelineWorker::transform(sim::Fiber& fiber, const model::TopicPartition& partition,
                                const model::wire::Record& record) {
+    // The worker has not finished until this transaction has ended. Its earlier positions could
+    // suggest otherwise, because the end offsets fall when a topic is created again.
+    lasting_.state.reached.clear();
     if (!writer_.transaction() && !writer_.begin(fiber)) {
         has_failed_ = true;
         return false;

@@ -54,6 +54,18 @@ TEST(Healing, restarts_a_broker_that_serves_without_one_of_its_disks) {
     EXPECT_EQ(run.texts("process_died", "death").front(), "returned");
 }
 
+TEST(Healing, creates_a_topic_that_a_random_fault_was_too_late_to_create_again) {
+    for (const bool is_drawn : {true, false}) {
+        Plan plan = small_plan();
+        plan.cluster.settings["auto.create.topics.enable"] = "false";
+        plan.faults = {fault_at(1_s, fault::DeleteTopic{"orders"}),
+                       fault_at(plan.phases.faults + 1_s, fault::CreateTopic{plan.topics.front()})};
+        plan.faults.back().drawn = is_drawn;
+
+        EXPECT_EQ(record(plan).count("final_read_ended"), is_drawn ? 2u : 0u);
+    }
+}
+
 TEST(Healing, of_a_core_stops_all_other_nodes) {
     Plan plan = small_plan();
     plan.phases.healing = {.what = HealingPlan::What::kCore,

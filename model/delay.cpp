@@ -13,6 +13,7 @@ std::shared_ptr<sim::DelayRule> delay_rule_at(const sim::Process& process, Delay
 
 void wait_for_delay(sim::Fiber& fiber, DelayPoint point) {
     const auto rule = delay_rule_at(fiber.process(), point);
+    if (rule->lets_pass && rule->lets_pass()) return;
     const std::string_view work = info_of(point).work;
     fiber.incarnation().emit(WorkDelayed{point, work, rule->by}, {.changed = sim::Changed::kYes});
     if (++rule->hits == rule->count && rule->on_last_hit) rule->on_last_hit();

@@ -16,6 +16,7 @@ struct DelayRule {
     Duration by = Duration::zero();
     std::optional<std::uint64_t> count;  // The rule applies to so many fibers. None: no limit.
     std::uint64_t hits = 0;
+    std::function<bool()> lets_pass;    // Decides whether a fiber need not wait. May be empty.
     std::function<void()> on_last_hit;  // May be empty.
     Condition removed;                  // Ends the waits early.
 };

@@ -31,6 +31,13 @@ EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools&
                                       in_words(names), to_words(delay.by))};
     if (delay.count)
         effect.what += *delay.count == 1 ? ", once" : fmt::format(", {} times", *delay.count);
+    if (delay.chance) {
+        effect.what += ", with a chance of " + to_words(*delay.chance);
+        const sim::Simulation& simulation = world.simulation();
+        const auto now = static_cast<std::uint64_t>(simulation.now().since_origin().nanoseconds());
+        rule->lets_pass = [random = simulation.random("faults.delay").split(effect.what, now),
+                           chance = *delay.chance]() mutable { return !random.happens(chance); };
+    }
     effect.act = [&world, names, rule] {
         for (const std::string& name : names) world.process(name).delay_rules().push_back(rule);
     };

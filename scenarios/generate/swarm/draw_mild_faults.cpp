@@ -81,6 +81,8 @@ fault::Delay draw_inner_delay(DelayPoint point, Draws& draws) {
     const sim::Duration longest = draws.one_of({30_ms, 500_ms, 3_s});
     delay.by = draws.duration(10_ms, longest);
     if (draws.percent(30)) delay.count = draws.number(1, 3);
+    // If all work waits equally long, it keeps its order. With a chance, some work is overtaken.
+    if (!delay.count && draws.percent(50)) delay.chance = sim::Chance::percent(25);
     return delay;
 }
 

@@ -59,6 +59,7 @@ public:
 private:
     bool is_possible(const Step& step) const;
     bool is_possible(Change change) const;
+    const Step* draw_queued_request(const Step& step);
     void draw_clients(const Step& step);
     Target target_of(Role role, Log log);
     FaultAction hold(const Step& step, sim::Duration by);
@@ -122,6 +123,20 @@ bool RaceDrawer::is_possible(Change change) const {
         case Change::kMemberExpires: return features_.has_groups();
         default: return true;
     }
+}
+
+/// Returns the request that waits in `step`, or null if the step is no queue of requests. Without
+/// this choice, the request would nearly always be a fetch, because fetches are the most frequent.
+const Step* RaceDrawer::draw_queued_request(const Step& step) {
+    if (step.point != model::DelayPoint::kRequestQueue) return nullptr;
+    std::vector<const Step*> requests;
+    for (const Step& each : all_steps()) {
+        const bool is_for_broker = each.peer == Role::kLeader || each.peer == Role::kBroker;
+        const bool is_usual = !each.point && !each.is_response && !each.cause;
+        if (each.log == step.log && is_for_broker && is_usual && is_possible(each))
+            requests.push_back(&each);
+    }
+    return requests.empty() ? nullptr : draws_.in_any_order(requests).front();
 }
 
 void RaceDrawer::draw_clients(const Step& step) {
@@ -280,7 +295,8 @@ DurationRange RaceDrawer::add_race(sim::Duration begin) {
         changes = step->changes;
         std::erase_if(changes, [&](Change each) { return !is_possible(each); });
     }
-    draw_clients(*step);
+    const Step* request = draw_queued_request(*step);
+    draw_clients(request ? *request : *step);
     // Earlier faults may have moved the leader.
     Episode setup(scenario_, begin);
     arrange(stage_of(step->log), setup);
@@ -292,6 +308,12 @@ DurationRange RaceDrawer::add_race(sim::Duration begin) {
     // The hold names the brokers as they are before the change, but its length depends on the
     // change.
     FaultAction held = hold(*step, 0_s);
+    EventPattern sent{.event = "message_sent"};
+    if (request) {
+        std::get<fault::Delay>(held).target = target_of(request->peer, step->log);
+        sent.by = target_of(request->at, step->log);
+        sent.fields = {{"api", std::string(request->api)}, {"side", "request"}};
+    }
     const std::size_t first = scenario_.faults.size();
     Episode change(scenario_, held_from);
     add_change(draws_.in_any_order(changes).front(), step->log, change);
@@ -309,6 +331,7 @@ DurationRange RaceDrawer::add_race(sim::Duration begin) {
     }
     const sim::Duration end = setup.now() + kOpeningTime + by;
     Episode(scenario_, held_from).add(std::move(held), end - held_from + kOpeningTime);
+    if (request) scenario_.faults.back().begins = AtEvent{.when = sent, .since = held_from};
     return {setup.now() + kAdminTime + takes, end};
 }
 

@@ -11,6 +11,7 @@
 
 #include "model/facts/delay.h"
 #include "scenarios/plan/faults/keys.h"
+#include "sim/random.h"
 #include "sim/time.h"
 
 namespace assize::scenarios::fault {
@@ -33,6 +34,7 @@ struct Delay {
     sim::Duration by = sim::Duration::zero();
     /// The maximum number of delays, counted over all targets together.
     std::optional<std::uint64_t> count = std::nullopt;
+    std::optional<sim::Chance> chance = std::nullopt;
     static void keys(auto add) {
         add(Key<&Delay::target, as::Target>{"target", "the broker or controller", kRequired});
         add(Key<&Delay::point, as::Word<model::DelayPoint, kDelayPointNames>>{
@@ -41,6 +43,7 @@ struct Delay {
                                                          kRequired});
         add(Key<&Delay::count, as::Number<std::uint64_t, 1, 1'000'000'000>>{
             "count", "only so many waits; default: no limit"});
+        add(Key<&Delay::chance, as::Chance>{"chance", "the chance that work waits; default: 100%"});
     }
     bool operator==(const Delay&) const = default;
 };

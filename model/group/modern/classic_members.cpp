@@ -140,7 +140,10 @@ wire::SyncGroupResponse ConsumerGroups::sync(const wire::SyncGroupRequest& reque
         request.protocol_name.value_or(protocol.name) != protocol.name) {
         return {.error_code = ErrorCode::kInconsistentGroupProtocol};
     }
-    if (group.epoch() > member.assignment.epoch &&
+    // The group's epoch can be ahead of the target's for a whole assignment interval. Joining again
+    // would not help during that time, so the member would repeat its requests without a pause.
+    // Source: GroupMetadataManager.throwIfRebalanceInProgress.
+    if (group.target_epoch() > member.assignment.epoch &&
         member.assignment.state != MemberState::kUnrevokedPartitions) {
         start_rebalance(TimerKind::kJoin, group.id(), request.member_id, member, now);
         return {.error_code = ErrorCode::kRebalanceInProgress};
@@ -170,7 +173,7 @@ wire::HeartbeatResponse ConsumerGroups::heartbeat(const wire::HeartbeatRequest& 
             });
         });
     const bool is_settled = assignment.state == MemberState::kStable || waits_for_others;
-    if (assignment.epoch >= group.epoch() && is_settled) return {};
+    if (assignment.epoch >= group.target_epoch() && is_settled) return {};
     start_rebalance(TimerKind::kJoin, group.id(), request.member_id, member, now);
     return {.error_code = ErrorCode::kRebalanceInProgress};
 }

@@ -98,6 +98,17 @@ TEST(Migration, a_classic_group_is_upgraded_when_a_member_of_the_new_protocol_jo
     EXPECT_EQ(partitions_in(world.heartbeat(modern("bob", 2))), 2U);
 }
 
+TEST(Migration, a_classic_member_need_not_rejoin_before_the_next_target_assignment) {
+    GroupWorld world({.assignment_interval = sim::Duration::seconds(15)});
+    world.create_topic("orders", 2);
+    world.heartbeat(modern_join("bob"));
+    const auto epoch = world.join(classic_join("alice", subscription())).generation_id;
+    ASSERT_LT(epoch, world.groups().find(kReaders)->epoch());
+
+    EXPECT_EQ(world.sync(classic_sync("alice", epoch)).error_code, ErrorCode::kNone);
+    EXPECT_EQ(world.heartbeat(classic_heartbeat("alice", epoch)), ErrorCode::kNone);
+}
+
 TEST(Migration, a_group_is_downgraded_when_its_last_member_of_the_new_protocol_leaves) {
     GroupWorld world = world_with_orders();
     world.heartbeat(modern_join("bob"));

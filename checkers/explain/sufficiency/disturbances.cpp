@@ -113,9 +113,9 @@ void Disturbances::on_event(const Events& event) {
     } else if (const auto* leads = event.as<model::BecameLeader>()) {
         if (leads->leader_epoch.value() > 0) add("a leader change to", Disturbance::kHandover);
     } else if (const auto* reverted = event.as<model::IsrChangeReverted>()) {
-        // The leader does not know that the caught-up follower is stopping, so its high watermark
-        // waits for it until the next write. Source: Kafka, Partition.maybeIncrementLeaderHW.
-        if (reverted->error == "INELIGIBLE_REPLICA")
+        // With ZooKeeper, the leader does not know that the caught-up follower is stopping, so its
+        // high watermark waits for it. Source: Kafka, Partition.maybeIncrementLeaderHW.
+        if (setup.has_zookeeper() && reverted->error == "INELIGIBLE_REPLICA")
             add("a refused expansion of the ISR by", Disturbance::kAllSteps);
     } else if (event.as<sim::ProcessStarted>()) {
         add("the start of",

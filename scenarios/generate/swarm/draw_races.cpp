@@ -281,6 +281,8 @@ void RaceDrawer::add_change(Change change, Log log, Episode& episode) {
         }
         case Change::kConnectionIsReset:
             episode.add(fault::Reset{{stage_of(log).broker(0)}, {"clients", "nodes"}});
+            // A repeated write can finish only after the followers have backed off for a second.
+            episode.wait(draws_.one_of({0_ms, 700_ms, 700_ms}));
             break;
         default: return change_replicas(change, stage_of(log), episode);
     }

@@ -205,7 +205,11 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
 }
 
 void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
-    loaded_ends_[std::string(fact.partition)][fact.coordinator_epoch] = fact.end;
+    // A coordinator that restarts can load its log again in the same epoch. We keep the lowest end,
+    // because the records that it has appended since then are not those of an earlier coordinator.
+    auto& ends = loaded_ends_[std::string(fact.partition)];
+    std::int64_t& lowest = ends.try_emplace(fact.coordinator_epoch, fact.end).first->second;
+    lowest = std::min(lowest, fact.end);
     for (auto& [key, commits] : all_) {
         const std::string& group = groups_[key.first];
         if (topic_.partition_of(group) != fact.partition) continue;

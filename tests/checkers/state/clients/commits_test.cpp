@@ -95,5 +95,10 @@ TEST_F(TruncatedOffsetTest, is_void_only_if_a_later_coordinator_lacks_it) {
     EXPECT_TRUE(is_void_after_load(3, 10));
 }
 
+TEST_F(TruncatedOffsetTest, is_void_although_a_second_load_in_that_epoch_reads_further) {
+    EXPECT_TRUE(is_void_after_load(3, 10));
+    EXPECT_TRUE(is_void_after_load(3, 11));
+}
+
 }  // namespace
 }  // namespace assize::checkers::state

@@ -347,6 +347,9 @@ void RecordIndex::settle_offsets(std::uint32_t partition) {
         const bool is_beyond = last && offset >= last->final_end && row.fate == OffsetFate::kUnread;
         if (!is_beyond && offset >= start) return;
         row.fate = is_beyond ? OffsetFate::kNotCommitted : OffsetFate::kDeleted;
+        // The same holds for a control record that the last log no longer had.
+        if (!row.send.known() && row.written != kNoNumber && logs_.written()[row.written].control)
+            row.fate = OffsetFate::kControl;
         rows.set(offset, row);
     });
     if (last && next < last->final_end) holes_.push_back({partition, next, last->final_end});

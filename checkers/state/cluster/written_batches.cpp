@@ -13,6 +13,23 @@ namespace {
 
 constexpr std::int64_t kEverything = std::numeric_limits<std::int64_t>::max();
 
+/// Returns true if the replica's log is empty, and was created after the last leader took over.
+bool is_unused_log(const Logs::Partition& partition, const Logs::Replica& replica) {
+    return replica.held.empty() && !partition.leaderships().empty() &&
+           replica.created > partition.leaderships().back().event;
+}
+
+/// Gives each replica with an unused log the batches of its previous log. A ZooKeeper controller
+/// that takes over during the deletion of a topic makes the brokers create the deleted logs again.
+/// These empty logs say nothing about the records that the topic had when it was deleted.
+void restore_replaced_logs(Logs::Partition& partition) {
+    for (auto& [broker, replica] : partition.replicas) {
+        if (!is_unused_log(partition, replica)) continue;
+        replica.held.assign(replica.cut.rbegin(), replica.cut.rend());
+        replica.cut.clear();
+    }
+}
+
 }  // namespace
 
 const Logs::Deletion* Logs::Partition::deletion_of(std::int64_t offset) const {
@@ -65,7 +82,10 @@ void Logs::on(const sim::HostWiped&, const sim::Event& event) {
 
 void Logs::on(const model::LogCreated& fact, Partition& partition, const sim::Event& event) {
     Replica& replica = partition.replicas[fact.broker];
-    replica = Replica{.log_start = fact.log_start, .created = event.id};
+    // Keep the previous log in `cut` until the first append, for restore_replaced_logs().
+    std::vector<std::uint32_t> previous(replica.held.rbegin(), replica.held.rend());
+    if (is_unused_log(partition, replica)) previous = std::move(replica.cut);
+    replica = Replica{.cut = std::move(previous), .log_start = fact.log_start, .created = event.id};
 }
 
 void Logs::on(const model::LogLoaded& fact, Partition& partition, const sim::Event& event) {
@@ -192,6 +212,7 @@ void Logs::on(const model::TopicDeleted& fact, const sim::Event& event) {
     for (Partition& partition : all_) {
         if (partition.history && partition.history->topic_id == fact.topic_id) {
             partition.deletions.push_back({kEverything, event.id, DeletedBy::kTopicDeletion});
+            restore_replaced_logs(partition);
         }
     }
 }

@@ -9,10 +9,28 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns true if the member of `old` sent a commit of `position` before the event `deleted`, got
+/// no answer, and the coordinator wrote that offset after the event. A request can still arrive
+/// when its sender has given up on it.
+bool is_written_late(const state::Commits::OfPartition& commits, const state::ReadSpan& old,
+                     sim::EventId deleted, std::int64_t position) {
+    const auto is_unanswered = [&](const state::CommitRequest& each) {
+        return each.reader == old.reader && each.incarnation == old.incarnation &&
+               each.offset == position && each.began < deleted && !each.ok() && !each.refused();
+    };
+    const auto is_late = [&](const state::CommittedOffset& each) {
+        if (each.offset != position || each.written < deleted) return false;
+        const state::CommitRequest* request = commits.request_of(each);
+        return request && request->began < deleted;
+    };
+    return std::ranges::any_of(commits.requests, is_unanswered) &&
+           std::ranges::any_of(commits.written, is_late);
+}
+
 /// Returns true if a member took `position` from a deleted topic and used it in the recreated
 /// partition `number`. Either the member moved to that position in the new partition, or its commit
-/// of that position ended after the deletion. `old` describes what the member read in the deleted
-/// topic.
+/// of that position ended or was written after the deletion. `old` describes what the member read
+/// in the deleted topic.
 bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, sim::EventId deleted,
                      std::uint32_t number, std::int64_t position) {
     using enum model::PositionReason;
@@ -30,9 +48,10 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
         return is_own(each) && each.partition == number &&
                std::ranges::any_of(each.turns, moves_there);
     };
-    return !is_over(old.over) &&
-           (std::ranges::any_of(ledger.commits().find(old.group, number).requests, commits_it) ||
-            std::ranges::any_of(ledger.read_spans().all(), goes_on));
+    const state::Commits::OfPartition& commits = ledger.commits().find(old.group, number);
+    if (is_written_late(commits, old, deleted, position)) return true;
+    return !is_over(old.over) && (std::ranges::any_of(commits.requests, commits_it) ||
+                                  std::ranges::any_of(ledger.read_spans().all(), goes_on));
 }
 
 /// Returns true if the group had committed `position` before the event `deleted`, and a coordinator

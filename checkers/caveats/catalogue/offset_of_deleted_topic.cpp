@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
 
 #include "checkers/caveats/catalogue.h"
 
@@ -54,6 +55,25 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
                                   std::ranges::any_of(ledger.read_spans().all(), goes_on));
 }
 
+/// Returns the group's committed offset at the event `used`, or null. Ignores the commits that a
+/// legal loss in the partition `log` of __consumer_offsets had removed by then. Such a loss can
+/// also remove the tombstone of an offset in a deleted topic, which is then in force again.
+const state::CommittedOffset* commit_left_at(const Observation& seen,
+                                             const state::Commits::OfPartition& commits,
+                                             const std::string& log, sim::EventId used) {
+    const state::CommittedOffset* left = nullptr;
+    for (const state::CommittedOffset& each : commits.written) {
+        if (each.written >= used) break;
+        const auto takes_it = [&](const Loss& loss) {
+            return loss.is_legal() && !loss.ended_at && loss.elected_at < used &&
+                   loss.takes(log, each.written_at, each.coordinator_epoch);
+        };
+        if (!each.is_void_at(used) && std::ranges::none_of(seen.losses().losses(), takes_it))
+            left = &each;
+    }
+    return left;
+}
+
 /// Returns true if the group had committed `position` before the event `deleted`, and a coordinator
 /// loaded the group between that event and `used`. A broker removes offsets only once, when it
 /// learns of the deletion, and only for the groups that it coordinates at that moment. A
@@ -62,10 +82,14 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
 bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t number,
                      std::int64_t position, sim::EventId deleted, sim::EventId used) {
     if (group == state::kNoNumber) return false;
-    const auto* commit = seen.ledger().commits().find(group, number).in_force_at(used);
-    return commit && commit->offset == position && commit->written < deleted &&
-           seen.trackers().coordinator_loads.has_loaded(
-               seen.run().offsets_partition_of(seen.ledger().group_name(group)), deleted, used);
+    const state::Commits::OfPartition& commits = seen.ledger().commits().find(group, number);
+    const std::string log = seen.run().offsets_partition_of(seen.ledger().group_name(group));
+    const auto is_old = [&](const state::CommittedOffset* commit) {
+        return commit && commit->offset == position && commit->written < deleted;
+    };
+    // A replaced coordinator still returns the commits that its successor has lost.
+    return seen.trackers().coordinator_loads.has_loaded(log, deleted, used) &&
+           (is_old(commits.in_force_at(used)) || is_old(commit_left_at(seen, commits, log, used)));
 }
 
 /// Returns a cause if the topic of partition `number` was deleted and created again, and `group`

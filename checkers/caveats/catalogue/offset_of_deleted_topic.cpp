@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <optional>
+#include <string>
 
 #include "checkers/caveats/catalogue.h"
 
@@ -9,10 +10,28 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns true if the member of `old` sent a commit of `position` before the event `deleted`, got
+/// no answer, and the coordinator wrote that offset after the event. A request can still arrive
+/// when its sender has given up on it.
+bool is_written_late(const state::Commits::OfPartition& commits, const state::ReadSpan& old,
+                     sim::EventId deleted, std::int64_t position) {
+    const auto is_unanswered = [&](const state::CommitRequest& each) {
+        return each.reader == old.reader && each.incarnation == old.incarnation &&
+               each.offset == position && each.began < deleted && !each.ok() && !each.refused();
+    };
+    const auto is_late = [&](const state::CommittedOffset& each) {
+        if (each.offset != position || each.written < deleted) return false;
+        const state::CommitRequest* request = commits.request_of(each);
+        return request && request->began < deleted;
+    };
+    return std::ranges::any_of(commits.requests, is_unanswered) &&
+           std::ranges::any_of(commits.written, is_late);
+}
+
 /// Returns true if a member took `position` from a deleted topic and used it in the recreated
 /// partition `number`. Either the member moved to that position in the new partition, or its commit
-/// of that position ended after the deletion. `old` describes what the member read in the deleted
-/// topic.
+/// of that position ended or was written after the deletion. `old` describes what the member read
+/// in the deleted topic.
 bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, sim::EventId deleted,
                      std::uint32_t number, std::int64_t position) {
     using enum model::PositionReason;
@@ -30,9 +49,29 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
         return is_own(each) && each.partition == number &&
                std::ranges::any_of(each.turns, moves_there);
     };
-    return !is_over(old.over) &&
-           (std::ranges::any_of(ledger.commits().find(old.group, number).requests, commits_it) ||
-            std::ranges::any_of(ledger.read_spans().all(), goes_on));
+    const state::Commits::OfPartition& commits = ledger.commits().find(old.group, number);
+    if (is_written_late(commits, old, deleted, position)) return true;
+    return !is_over(old.over) && (std::ranges::any_of(commits.requests, commits_it) ||
+                                  std::ranges::any_of(ledger.read_spans().all(), goes_on));
+}
+
+/// Returns the group's committed offset at the event `used`, or null. Ignores the commits that a
+/// legal loss in the partition `log` of __consumer_offsets had removed by then. Such a loss can
+/// also remove the tombstone of an offset in a deleted topic, which is then in force again.
+const state::CommittedOffset* commit_left_at(const Observation& seen,
+                                             const state::Commits::OfPartition& commits,
+                                             const std::string& log, sim::EventId used) {
+    const state::CommittedOffset* left = nullptr;
+    for (const state::CommittedOffset& each : commits.written) {
+        if (each.written >= used) break;
+        const auto takes_it = [&](const Loss& loss) {
+            return loss.is_legal() && !loss.ended_at && loss.elected_at < used &&
+                   loss.takes(log, each.written_at, each.coordinator_epoch);
+        };
+        if (!each.is_void_at(used) && std::ranges::none_of(seen.losses().losses(), takes_it))
+            left = &each;
+    }
+    return left;
 }
 
 /// Returns true if the group had committed `position` before the event `deleted`, and a coordinator
@@ -43,10 +82,14 @@ bool is_carried_over(const state::Ledger& ledger, const state::ReadSpan& old, si
 bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t number,
                      std::int64_t position, sim::EventId deleted, sim::EventId used) {
     if (group == state::kNoNumber) return false;
-    const auto* commit = seen.ledger().commits().find(group, number).in_force_at(used);
-    return commit && commit->offset == position && commit->written < deleted &&
-           seen.trackers().coordinator_loads.has_loaded(
-               seen.run().offsets_partition_of(seen.ledger().group_name(group)), deleted, used);
+    const state::Commits::OfPartition& commits = seen.ledger().commits().find(group, number);
+    const std::string log = seen.run().offsets_partition_of(seen.ledger().group_name(group));
+    const auto is_old = [&](const state::CommittedOffset* commit) {
+        return commit && commit->offset == position && commit->written < deleted;
+    };
+    // A replaced coordinator still returns the commits that its successor has lost.
+    return seen.trackers().coordinator_loads.has_loaded(log, deleted, used) &&
+           (is_old(commits.in_force_at(used)) || is_old(commit_left_at(seen, commits, log, used)));
 }
 
 /// Returns a cause if the topic of partition `number` was deleted and created again, and `group`

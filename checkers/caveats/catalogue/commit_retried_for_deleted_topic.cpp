@@ -36,6 +36,15 @@ bool is_retried_before_rebalance(const Observation& seen, const state::CommitReq
     });
 }
 
+/// Returns true if `request` is part of a transaction whose end has only timed out, and no
+/// coordinator has accepted the offset. The producer then still retries the request, and its EndTxn
+/// request waits behind the retries.
+bool outlasts_end_of_transaction(const state::CommitRequest& request) {
+    return request.transaction != state::kNoNumber &&
+           request.outcome == model::CommitOutcome::kUnknown &&
+           request.fate == state::TransactionFate::kNone;
+}
+
 /// Finds the members that were still committing an offset of a deleted topic when the wait for the
 /// consumers ended. Such a member does not poll, so a rebalance of its group waits too. A
 /// producer retries the offsets of a transaction without any limit.
@@ -55,6 +64,7 @@ void observe_commit_retried_for_deleted_topic(Observation& seen) {
             const std::string& member = ledger.read_spans().reader_name(each.reader);
             const auto& deaths = seen.processes().find(member).deaths;
             const bool is_over = (each.ended != state::kNoEvent && each.ended < end &&
+                                  !outlasts_end_of_transaction(each) &&
                                   !is_retried_before_rebalance(seen, each, partition)) ||
                                  (!deaths.empty() && deaths.back().event > each.began);
             if (is_over || is_of_former_transaction(each, ledger)) continue;

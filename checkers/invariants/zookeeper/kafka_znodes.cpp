@@ -354,9 +354,20 @@ void KafkaZnodes::commit(const Write& write, const std::string& topic, std::int3
     const PartitionChanged* before = partitions_.before(fact);
     // Keep a replica in the replica list for as long as it is in the ISR. The assignment and the
     // ISR are in different znodes, so a replica may leave the assignment first.
+    // A removed replica can even join the ISR. A leader learns a new assignment only with a new
+    // leader epoch, and the controller that cancels a reassignment may fail before it starts one.
+    // Source: Kafka 3.9, KafkaController.tryProcessAlterPartition, which ignores the assignment.
+    const bool has_epoch_of_earlier_controller =
+        std::ranges::any_of(partition.states, [&](const State& earlier) {
+            return earlier.leader_epoch == state.leader_epoch &&
+                   earlier.controller_epoch < state.controller_epoch;
+        });
     std::vector<std::int32_t> leaving = fact.removing;
-    for (const std::int32_t broker : before ? before->isr : std::vector<std::int32_t>()) {
-        if (!contains(fact.isr, broker) || contains(fact.replicas, broker)) continue;
+    for (const std::int32_t broker : state.isr) {
+        if (!before || contains(fact.replicas, broker)) continue;
+        const bool may_join =
+            has_epoch_of_earlier_controller && partition.ever_adding.contains(broker);
+        if (!contains(before->isr, broker) && !may_join) continue;
         fact.replicas.push_back(broker);
         leaving.push_back(broker);
     }

@@ -13,9 +13,7 @@ namespace {
 
 constexpr std::int32_t kReadBytes = 1 << 20;
 
-/// Source: KafkaRaftClient.ListenerContext.fireHandleCommit, which validates the checksum.
 sim::Result<CommittedBatch, wire::BatchError> committed(const wire::RecordBatchView& batch) {
-    if (!wire::check_crc(batch)) return sim::Failure(wire::BatchError::kBadCrc);
     CommittedBatch result{.base_offset = batch.base_offset(),
                           .last_offset = batch.last_offset(),
                           .epoch = batch.leader_epoch().value_or(LeaderEpoch(0)),
@@ -91,6 +89,11 @@ sim::Result<std::vector<CommittedBatch>, wire::ErrorCode> ListenerFeed::decode(
     std::span<const std::byte> batches, Offset high_watermark) const {
     std::vector<CommittedBatch> result;
     for (const wire::RecordBatchView batch : wire::BatchRange(batches)) {
+        if (batch.base_offset() >= high_watermark) break;
+        // The checksum covers the last offset. If we trusted a damaged one, we would skip the
+        // batch, or wait forever for it to be committed.
+        // Source: KafkaRaftClient.ListenerContext.fireHandleCommit, which validates the checksum.
+        if (!wire::check_crc(batch)) return sim::Failure(wire::ErrorCode::kCorruptMessage);
         if (batch.last_offset() < next_) continue;
         if (batch.last_offset() >= high_watermark) break;
         auto decoded = committed(batch);

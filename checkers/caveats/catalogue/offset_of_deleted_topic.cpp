@@ -231,7 +231,8 @@ void observe_offset_of_deleted_topic(Observation& seen) {
             auto cause = cause_of(each.before);
             // The lower offset can be the old one too. A member retries its commit as long as one
             // of its partitions is missing, and each attempt overwrites the next owner's offset.
-            if (!cause && each.request && !had_read(ledger, *each.request, number))
+            const bool is_retry = each.request && each.request->began < each.before->written;
+            if (!cause && is_retry && !had_read(ledger, *each.request, number))
                 cause = cause_of(each.after);
             if (cause) seen.add(each, *cause);
         }

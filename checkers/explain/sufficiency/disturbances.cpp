@@ -21,7 +21,7 @@ constexpr std::pair<std::string_view, unsigned> kStepsOfFaults[] = {
     {"shut_down", Disturbance::kReconnect},
     {"reassign", Disturbance::kReconnect | Disturbance::kHandover},
     {"crash", Disturbance::kReconnect | Disturbance::kHandover | Disturbance::kFencing},
-    {"disk disk_full rot_log wipe corrupt clock_jump clock_drift delete_topic slow_processing",
+    {"disk disk_full rot_log wipe clock_jump clock_drift delete_topic slow_processing",
      Disturbance::kEndless},
 };
 
@@ -98,6 +98,12 @@ void Disturbances::on_event(const Events& event) {
         return;
     }
     if (event.as<model::IsrCommitted>()) return on_isr_change(event.at);
+    if (event.as<sim::FrameCorrupted>()) {
+        if (all_.empty() || all_.back().steps != Disturbance::kEndless)
+            all_.push_back(
+                {{event.at, event.at}, event.id, "a damaged message", Disturbance::kEndless});
+        return;
+    }
     const auto* charged = event.as<model::QuotaCharged>();
     if (!event.emitter || (charged && charged->throttle == sim::Duration::zero())) return;
     const RunConfig& setup = evidence_.run.setup();

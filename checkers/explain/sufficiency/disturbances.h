@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checkers/explain/impact/outage_causes.h"
+#include "sim/network/facts.h"
 
 namespace assize::checkers {
 
@@ -39,11 +40,11 @@ struct Disturbance {
 class Disturbances {
 public:
     using Events =
-        EventOf<sim::ProcessStarted, sim::ProcessDied, model::FaultBegan, model::FaultEnded,
-                model::BecameLeader, model::IsrCommitted, model::IsrChangeReverted,
-                model::ControllerActivated, model::LogDirectoryFailed, model::QuotaCharged,
-                model::ClientRefused, model::LoginFailed, model::ProducerFailed, model::CallFailed,
-                model::ConsumerRebalanceBegan>;
+        EventOf<sim::ProcessStarted, sim::ProcessDied, sim::FrameCorrupted, model::FaultBegan,
+                model::FaultEnded, model::BecameLeader, model::IsrCommitted,
+                model::IsrChangeReverted, model::ControllerActivated, model::LogDirectoryFailed,
+                model::QuotaCharged, model::ClientRefused, model::LoginFailed,
+                model::ProducerFailed, model::CallFailed, model::ConsumerRebalanceBegan>;
 
     /// Requires: The parts of `evidence` outlive this object, and receive each event first.
     explicit Disturbances(const OutageEvidence& evidence) : evidence_(evidence) {}

@@ -52,8 +52,7 @@ constexpr std::pair<std::string_view, unsigned> kGroundsOfErrors[] = {
 
 unsigned grounds_of_fault(const model::FaultBegan& fault) {
     using enum model::FaultArea;
-    if (fault.area == kDisk || fault.area == kClock || fault.action == "corrupt")
-        return kByDamage | kByAnyFault;
+    if (fault.area == kDisk || fault.area == kClock) return kByDamage | kByAnyFault;
     return fault.area == kOperator ? kByAnyFault : kByAnyFault | kByLateRequest;
 }
 
@@ -61,7 +60,7 @@ unsigned grounds_of_fault(const model::FaultBegan& fault) {
 
 void ErrorsExplained::on_event(const Events& event) {
     if (const auto* fault = event.as<model::FaultBegan>()) grounds_ |= grounds_of_fault(*fault);
-    if (event.as<model::AnswerInvented>()) grounds_ |= kByDamage;
+    if (event.as<model::AnswerInvented>() || event.as<sim::FrameCorrupted>()) grounds_ |= kByDamage;
     if (const auto* changed = event.as<model::TransactionStateChanged>())
         return on_transaction(*changed, event);
     if (!event.emitter) return;

@@ -18,8 +18,8 @@ namespace assize::checkers {
 /// that can lead to that kind of error. Source: docs/kafka/invariants.md#fatal-errors.
 class ErrorsExplained {
 public:
-    using Events = EventOf<model::RequestTimedOut, sim::ProcessStarted, model::FaultBegan,
-                           model::AnswerInvented, model::TransactionStateChanged,
+    using Events = EventOf<model::RequestTimedOut, sim::ProcessStarted, sim::FrameCorrupted,
+                           model::FaultBegan, model::AnswerInvented, model::TransactionStateChanged,
                            model::ProducerFailed, model::CallFailed>;
 
     /// Requires: `run` outlives this object, and receives each event first.

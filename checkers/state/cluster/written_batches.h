@@ -62,7 +62,8 @@ public:
     struct Replica {
         /// The batches in the log, as indexes into written(), sorted by offset.
         std::vector<std::uint32_t> held = {};
-        /// The batches that a truncation removed, highest offset first.
+        /// The batches that a truncation removed, highest offset first. Until the first append to a
+        /// new log, these are the batches of the replica's previous log.
         std::vector<std::uint32_t> cut = {};
         std::size_t committed = 0;  // How many of `held` are known to be committed.
         std::int64_t log_start = 0;

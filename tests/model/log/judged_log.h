@@ -220,6 +220,8 @@ private:
     }
 
     void end_txn(sim::Fiber& fiber, const Action& action) {
+        // A leader rejects a marker from an earlier coordinator, so the epoch never falls.
+        if (action.a / 3 % 2 == 1) ++coordinator_epoch_;
         const bool aborts = action.b % 2 == 0;
         append(fiber, wire::end_transaction_batch(
                           {.base_offset = log_->log_end_offset(),
@@ -230,7 +232,7 @@ private:
                            .producer_id = ProducerId(action.a % 3),
                            .producer_epoch = ProducerEpoch(
                                static_cast<std::int16_t>(action.b % 3 == 0 ? ++bumps_ : bumps_)),
-                           .coordinator_epoch = static_cast<std::int32_t>(action.a / 3 % 5)}));
+                           .coordinator_epoch = coordinator_epoch_}));
     }
 
     void append(sim::Fiber& fiber, const std::vector<std::byte>& bytes) {
@@ -270,6 +272,7 @@ private:
     bool clean_ = false;
     std::int32_t epoch_ = 0;
     int bumps_ = 0;
+    std::int32_t coordinator_epoch_ = 0;
     std::int64_t recovery_point_ = 0;
     std::int64_t log_start_ = 0;
     std::int64_t high_watermark_ = 0;

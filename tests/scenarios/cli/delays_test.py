@@ -60,7 +60,8 @@ class Delays(unittest.TestCase):
             targets = {"rebalance_callback": "clients"}
             rebalance = '[[fault]]\nat = "7s"\nshut_down = "accounting-1"\nfor = "100ms"\n'
             self.run_with(rebalance + "".join(delay(each, 'by = "3ms"', targets.get(each, "nodes"))
-                                              for each in sorted(points)), *options)
+                                              for each in sorted(points)),
+                          "--set", "phases.faults=15s", *options)
             hit = {each["fact"]["point"] for each in self.events("work_delayed")}
             self.assertEqual(hit, points)
 

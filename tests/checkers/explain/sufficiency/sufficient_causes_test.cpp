@@ -165,10 +165,14 @@ TEST(StallsExplained, a_follower_that_has_restarted_may_hold_up_writes_until_it_
     }
 }
 
-TEST(StallsExplained, a_stopping_follower_may_hold_up_writes_if_its_leader_wants_it_in_the_isr) {
-    for (const std::string_view error : {"INELIGIBLE_REPLICA", "OPERATION_NOT_ATTEMPTED"}) {
+TEST(StallsExplained, a_stopping_follower_may_hold_up_writes_only_with_zookeeper) {
+    for (const auto& [has_zookeeper, error] :
+         {std::pair(true, "INELIGIBLE_REPLICA"), std::pair(true, "OPERATION_NOT_ATTEMPTED"),
+          std::pair(false, "INELIGIBLE_REPLICA")}) {
         using model::BrokerId;
-        CalmTrial trial;
+        RunConfig setup = with_known_timing();
+        if (has_zookeeper) setup.zookeepers.push_back({.name = "zookeeper-1"});
+        CalmTrial trial(setup);
         trial.fault("shut_down", "broker-3");
         trial.tell("broker-1", model::IsrChangeReverted{BrokerId(1),
                                                         ToldTrial::kTopicId,
@@ -177,7 +181,8 @@ TEST(StallsExplained, a_stopping_follower_may_hold_up_writes_if_its_leader_wants
                                                         {BrokerId(1), BrokerId(2)},
                                                         error});
         trial.stall_write(9_s);
-        EXPECT_EQ(trial.late().empty(), error == "INELIGIBLE_REPLICA");
+        EXPECT_EQ(trial.late().empty(),
+                  has_zookeeper && std::string_view(error) == "INELIGIBLE_REPLICA");
     }
 }
 
@@ -275,12 +280,15 @@ TEST(ErrorsExplained, an_error_that_the_configuration_causes_needs_no_fault) {
 }
 
 TEST(ErrorsExplained, a_corrupt_batch_needs_a_fault_that_damages_data) {
-    for (const std::string action : {"crash", "corrupt"}) {
+    for (const bool has_flipped_bits : {false, true}) {
         CalmTrial trial;
-        trial.fault(action);
+        trial.fault("message");
+        if (has_flipped_bits) {
+            trial.world(sim::FrameCorrupted{
+                .rule = sim::RuleId(1), .connection = sim::ConnectionId(1), .bits = 1});
+        }
         trial.tell("consumer-1", model::CallFailed{"poll", "CORRUPT_MESSAGE", "orders-0"});
-        EXPECT_EQ(trial.found(Property::kLogIntegrity, "corrupt batch").empty(),
-                  action == "corrupt");
+        EXPECT_EQ(trial.found(Property::kLogIntegrity, "corrupt batch").empty(), has_flipped_bits);
     }
 }
 

@@ -2,6 +2,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdlib>
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
@@ -32,6 +33,23 @@ void observe_rebootstrap_waits_for_trigger(Observation& seen) {
                              "metadata.recovery.rebootstrap.trigger.ms has passed",
                              consumer.name, fmt::join(down, ", "))));
     }
+    for (const ProducerSetup& producer : seen.setup().producers) {
+        const std::vector<std::string> down = brokers_awaited_by(seen, producer);
+        if (down.size() < 2 || never_rebootstraps(seen.setup(), producer)) continue;
+        const std::string trigger = seen.setup().value_of(
+            KeyOwner::kProducer, producer.name, "metadata.recovery.rebootstrap.trigger.ms");
+        // A producer that has stopped can no longer bootstrap.
+        const ProcessHistory::Process& process = seen.processes().find(producer.name);
+        const sim::Instant end = process.is_dead() ? process.deaths.back().at : seen.run().now();
+        const sim::Duration waited = end - healing.ended_at;
+        if (waited / sim::Duration::milliseconds(1) >= std::atoll(trigger.c_str())) continue;
+        add_stuck_producer(seen, producer,
+                           seen.after_healing(fmt::format(
+                               "{} tries the brokers in its latest metadata in turn, and {} stay "
+                               "down. The producer might not use bootstrap.servers until "
+                               "metadata.recovery.rebootstrap.trigger.ms has passed",
+                               producer.name, fmt::join(down, ", "))));
+    }
 }
 
 }  // namespace
@@ -40,14 +58,14 @@ const Caveat kRebootstrapWaitsForTrigger{
     .info = {.id = "rebootstrap-waits-for-trigger",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kReproduced,
-             .summary = "A consumer tries several stopped brokers in turn. It bootstraps again "
+             .summary = "A client tries several stopped brokers in turn. It bootstraps again "
                         "only when all of those brokers are in their reconnect backoff at the same "
                         "time, or after metadata.recovery.rebootstrap.trigger.ms",
              .reference = "metadata.recovery.rebootstrap.trigger.ms; KIP-1102; docs/kafka/rules.md",
              .versions = "4.4.0",
              .workaround = "lower metadata.recovery.rebootstrap.trigger.ms",
              .scenario = "rebootstrap_waits_for_trigger"},
-    .explains = kStuckGroup,
+    .explains = kStuckGroup | Anomalies{Anomaly::kLateSend},
     .observe = observe_rebootstrap_waits_for_trigger,
     .needs_facts_of_nodes = false};
 

@@ -1,6 +1,7 @@
 #include "checkers/caveats/matching/stalls.h"
 
 #include <algorithm>
+#include <cctype>
 
 #include "checkers/core/witness.h"
 
@@ -14,6 +15,18 @@ void add_stuck_client(Observation& seen, const std::string& client, const Cause&
     seen.add(kStuckGroup, {.client = client}, cause);
     const ConsumerSetup* consumer = seen.setup().consumer(client);
     if (consumer && consumer->membership) add_stuck_group(seen, consumer->membership->group, cause);
+}
+
+void add_stuck_producer(Observation& seen, const ProducerSetup& producer, const Cause& cause) {
+    // The violation for a send that outlasts its timeouts names only the client, so neither of
+    // these scopes covers it.
+    for (const std::string& partition : seen.run().partitions())
+        seen.add({Anomaly::kLateSend}, {.partition = partition, .client = producer.name}, cause);
+    if (!producer.transactional_id.empty()) {
+        seen.add({Anomaly::kLateSend},
+                 {.client = producer.name, .transactional_id = producer.transactional_id}, cause);
+    }
+    if (seen.setup().consumer(producer.name)) add_stuck_client(seen, producer.name, cause);
 }
 
 void add_stuck_transaction(Observation& seen, const std::string& transactional_id,
@@ -115,6 +128,32 @@ std::vector<std::string> brokers_awaited_by(const Observation& seen,
         if (node.is_broker && !seen.run().is_running(node.id)) down.push_back(node.name);
     }
     return down;
+}
+
+std::vector<std::string> brokers_awaited_by(const Observation& seen,
+                                            const ProducerSetup& producer) {
+    std::vector<std::string> down;
+    const auto healed = seen.run().healing().ended;
+    const ProcessHistory::Process& process = seen.processes().find(producer.name);
+    // Any Metadata response counts, because we cannot tell which client of a worker received it.
+    if (!healed ||
+        seen.trackers().metadata_answers.has_answered_since(process.host, false, *healed)) {
+        return down;
+    }
+    for (const NodeSetup& node : seen.setup().nodes) {
+        if (!node.is_broker || seen.run().is_running(node.id)) continue;
+        const auto refused = process.refused_by.find(seen.processes().find(node.name).host);
+        if (refused != process.refused_by.end() && refused->second > *healed)
+            down.push_back(node.name);
+    }
+    return down;
+}
+
+bool never_rebootstraps(const RunConfig& setup, const ProducerSetup& producer) {
+    // Kafka ignores the case of this value.
+    return std::ranges::equal(
+        setup.value_of(KeyOwner::kProducer, producer.name, "metadata.recovery.strategy"),
+        std::string_view("none"), {}, [](unsigned char each) { return std::tolower(each); });
 }
 
 }  // namespace assize::checkers

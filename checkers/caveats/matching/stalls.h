@@ -17,6 +17,9 @@ namespace assize::checkers {
 void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause);
 /// Explains why a client and its group make no progress.
 void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause);
+/// Explains why the sends or initTransactions() of a producer keep timing out, and why its pipeline
+/// makes no progress. A send that outlasts its timeouts is not explained.
+void add_stuck_producer(Observation& seen, const ProducerSetup& producer, const Cause& cause);
 /// Explains why the transaction of a transactional id does not end. A pipeline is stuck too if the
 /// transaction contains the pipeline's offsets or results.
 void add_stuck_transaction(Observation& seen, const std::string& transactional_id,
@@ -51,5 +54,10 @@ std::vector<Reader> readers_at_end(const Observation& seen);
 /// Returns the brokers that the consumer may be waiting for, which are the brokers that are down.
 /// Returns an empty list if any broker has responded to the consumer since the final check started.
 std::vector<std::string> brokers_awaited_by(const Observation& seen, const ConsumerSetup& consumer);
+/// Returns the brokers that are down and have refused the producer since healing ended. Returns an
+/// empty list if the producer's host has received metadata in that time.
+std::vector<std::string> brokers_awaited_by(const Observation& seen, const ProducerSetup& producer);
+/// Returns true if the producer has metadata.recovery.strategy=none.
+bool never_rebootstraps(const RunConfig& setup, const ProducerSetup& producer);
 
 }  // namespace assize::checkers

@@ -175,8 +175,8 @@ void SendsEnd::add_stuck_starts(const RunState& run, Findings& findings) const {
             verdict.observed = fmt::format("no producer id after {} ms", whole_ms(waited));
             verdict.witness = {{failed_at, "violated here"}};
         };
-        findings.violations.push_back(
-            {Anomaly::kLateSend, {.client = producer}, failed_at, describe});
+        const Scope scope{.client = producer, .transactional_id = setup->transactional_id};
+        findings.violations.push_back({Anomaly::kLateSend, scope, failed_at, describe});
     }
 }
 

@@ -140,6 +140,43 @@ TEST(StuckClients, a_consumer_may_bootstrap_late_only_while_it_tries_several_dea
     EXPECT_EQ(caveats_of_stuck(trial, "consumer-1"), "") << "it has had the time";
 }
 
+TEST(StuckClients, the_sends_of_a_producer_may_time_out_while_it_tries_only_dead_brokers) {
+    RunConfig setup = ToldTrial::usual();
+    setup.producers = {{.name = "producer-1"}, {.name = "producer-2"}};
+    setup.value_of = [](KeyOwner, std::string_view name, std::string_view key) -> std::string {
+        if (key == "metadata.recovery.rebootstrap.trigger.ms") return "300000";
+        if (key != "metadata.recovery.strategy") return "";
+        return name == "producer-1" ? "NONE" : "rebootstrap";
+    };
+    ToldTrial trial(setup);
+    trial.begin();
+    const auto of_sends = [&](const char* producer) {
+        return trial.caveats(Anomaly::kLateSend, {.partition = "orders-0", .client = producer});
+    };
+    const auto refuse = [&](const char* producer, std::string_view broker) {
+        trial.tell(producer, sim::ConnectionRefused{.connection = sim::ConnectionId(1),
+                                                    .to_host = trial.host(broker),
+                                                    .to_port = sim::Port(9092)});
+        return of_sends(producer);
+    };
+    trial.crash("broker-1");
+    trial.crash("broker-3");
+    trial.phase(Phase::kHealing);
+    EXPECT_EQ(refuse("producer-1", "broker-1"), "");
+    trial.healed(true);
+    EXPECT_EQ(of_sends("producer-1"), "") << "it has not tried since";
+    EXPECT_EQ(refuse("producer-1", "broker-1"), "rebootstrap-disabled");
+    EXPECT_EQ(trial.caveats(Anomaly::kLateSend, {.client = "producer-1"}), "")
+        << "a send that outlasts its timeouts";
+    respond(trial, "Metadata", "producer-1");
+    EXPECT_EQ(of_sends("producer-1"), "") << "it has found a broker";
+
+    EXPECT_EQ(refuse("producer-2", "broker-1"), "");
+    EXPECT_EQ(refuse("producer-2", "broker-3"), "rebootstrap-waits-for-trigger");
+    trial.wait(sim::Duration::seconds(300));
+    EXPECT_EQ(refuse("producer-2", "broker-3"), "") << "it has had the time";
+}
+
 TEST(StuckClients, the_metadata_that_a_worker_gets_may_be_for_its_producer) {
     RunConfig setup = ToldTrial::usual();
     setup.consumers = {{.name = "producer-1", .rebootstraps = false}};

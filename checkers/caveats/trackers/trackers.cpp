@@ -16,6 +16,7 @@ void Trackers::add_to(Router& router) {
     if (run.setup().transaction_version < 2) {
         router.add(transaction_requests);
         router.add(late_markers);
+        router.add(stale_verifications);
     }
     if (run.setup().has_zookeeper()) {
         router.add(uncached_partitions);

@@ -13,6 +13,7 @@
 #include "checkers/caveats/trackers/stale_assignments.h"
 #include "checkers/caveats/trackers/stale_end_offsets.h"
 #include "checkers/caveats/trackers/stale_partition_counts.h"
+#include "checkers/caveats/trackers/stale_verifications.h"
 #include "checkers/caveats/trackers/transaction_requests.h"
 #include "checkers/caveats/trackers/uncached_partitions.h"
 #include "checkers/caveats/trackers/unread_markers.h"
@@ -43,6 +44,7 @@ struct Trackers {
     UnreadMarkers unread_markers{run.trace(), run.losses()};
     TransactionRequests transaction_requests = {};
     LateMarkers late_markers{run.trace()};
+    StaleVerifications stale_verifications{run.trace(), white_box.checked.transactions()};
     UncachedPartitions uncached_partitions{run};
     RecreatedReplicas recreated_replicas{run};
     BlockedRegistrations blocked_registrations = {};

@@ -204,6 +204,38 @@ TEST(TransactionCaveats, a_coordinator_forgets_only_an_uncommitted_record_that_w
     }
 }
 
+/// Broker 1 has a transaction with orders-0, which the coordinator in `next_epoch` completes.
+/// Broker 1 then confirms to broker 3 that `partition` is in a transaction.
+std::string caveats_after_verification(std::int32_t next_epoch, bool has_resigned,
+                                       const char* partition = "orders-0") {
+    constexpr const char* kStates = "__transaction_state-0";
+    RunConfig setup = ToldTrial::usual();
+    setup.transaction_version = 1;
+    ToldTrial trial(setup);
+    trial.decide({}, kStates);
+    trial.tell("broker-1", model::TransactionCoordinatorLoaded{kStates, 0, 0, 0});
+    trial.open_transaction();
+    const char* next = next_epoch == 0 ? "broker-1" : "broker-2";
+    trial.tell(next, model::TransactionCoordinatorLoaded{kStates, next_epoch, 1, 1});
+    trial.tell(next, model::TransactionStateChanged{"pay", 7, 0, next_epoch, "Ongoing",
+                                                    "PrepareCommit", "orders-0", 1, "test", 1});
+    trial.tell(next, model::TransactionStateChanged{"pay", 7, 0, next_epoch, "PrepareCommit",
+                                                    "CompleteCommit", "", 1, "test", 2});
+    if (has_resigned) trial.tell("broker-1", model::TransactionCoordinatorUnloaded{kStates, 0});
+    trial.respond("broker-1", "broker-3", "AddPartitionsToTxn");
+    trial.tell("broker-3", model::TransactionVerified{"pay", 7, 0, partition, ""});
+    constexpr Anomaly kWrite = Anomaly::kUnverifiedWrite;
+    EXPECT_EQ(trial.caveats(kWrite, {.partition = "orders-2", .transactional_id = "pay"}), "");
+    return trial.caveats(kWrite, {.partition = partition, .transactional_id = "pay"});
+}
+
+TEST(TransactionCaveats, only_the_old_state_of_a_replaced_coordinator_explains_a_verification) {
+    EXPECT_EQ(caveats_after_verification(1, false), "replaced-coordinator-verifies-write");
+    EXPECT_EQ(caveats_after_verification(0, false), "");
+    EXPECT_EQ(caveats_after_verification(1, true), "");
+    EXPECT_EQ(caveats_after_verification(1, false, "orders-1"), "");
+}
+
 /// Broker 1 has a record, its marker and a later record, and compacts the first two. Broker 2 had
 /// copied the first record, and copies the last one.
 std::string caveats_after_compacted_marker(bool has_copied_marker, sim::Duration age) {

@@ -199,6 +199,16 @@ void ToldTrial::damage_message(std::string_view sender, std::string_view receive
                 {.changed = sim::Changed::kNo, .message = message});
 }
 
+void ToldTrial::respond(std::string_view sender, std::string_view receiver, std::string_view api) {
+    const sim::MessageId message(++messages_);
+    trace_.emit(now(), emitter(sender),
+                MessageSent{api, MessageSide::kResponse, host(receiver), 1, 100, std::nullopt},
+                {.changed = sim::Changed::kNo, .message = message});
+    trace_.emit(now(), emitter(receiver),
+                MessageReceived{api, MessageSide::kResponse, host(sender), 1, 100},
+                {.changed = sim::Changed::kNo, .message = message});
+}
+
 void ToldTrial::open_transaction() {
     tell("broker-1", TransactionStateChanged{.transactional_id = "pay",
                                              .producer_id = 7,

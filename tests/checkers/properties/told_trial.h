@@ -75,6 +75,8 @@ public:
 
     /// Bits flip in a Fetch response between two processes, and it is accepted.
     void damage_message(std::string_view sender, std::string_view receiver);
+    /// A response is sent and received.
+    void respond(std::string_view sender, std::string_view receiver, std::string_view api);
 
     /// Broker 1 coordinates a transaction of the id "pay" that has orders-0.
     void open_transaction();

@@ -39,7 +39,8 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kStaticLeaderMissesPartitions, &kStaticMemberLeavesWhileProcessing,
     &kStaticMemberSkipsSecondRound, &kTombstoneCompactedBeforeCopy, &kTooFewReplicas,
     &kTopicIdDropped, &kTopicRecreated,
-    &kTransactionTimeoutAboveMaximum, &kTruncationIntoCompactedGap, &kUncleanLeaderElection,
+    &kTransactionTimeoutAboveMaximum, &kTransactionalIdExpired,
+    &kTruncationIntoCompactedGap, &kUncleanLeaderElection,
     &kWipedReplicaNotElected, &kWipedVoterVotes, &kZooKeeperDataLost,
 });
 // clang-format on

@@ -31,8 +31,8 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
     kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound,
     kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped, kTopicRecreated,
-    kTransactionTimeoutAboveMaximum, kTruncationIntoCompactedGap, kUncleanLeaderElection,
-    kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kTransactionTimeoutAboveMaximum, kTransactionalIdExpired, kTruncationIntoCompactedGap,
+    kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

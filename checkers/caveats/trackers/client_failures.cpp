@@ -39,6 +39,26 @@ void ClientFailures::on_event(const Events& event) {
         std::int64_t& end = served_by_followers[{std::string(run_.trace().name(*partition)),
                                                  served->broker.value()}];
         end = std::max(end, served->end.value());
+    } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
+        on_transaction(*changed);
+    } else if (const auto* producer = event.as<model::ProducerFailed>()) {
+        if (producer->error != "INVALID_PRODUCER_ID_MAPPING") return;
+        const bool has_expired = expired_ids_.erase(std::string(producer->transactional_id)) > 0;
+        if (has_expired && healing.final_check_began) ++failures_after_expiry[client()];
+    }
+}
+
+void ClientFailures::on_transaction(const model::TransactionStateChanged& changed) {
+    const bool was_idle = changed.from == "Empty" || changed.from.starts_with("Complete");
+    if (was_idle && changed.to == "Dead") {
+        expired_ids_.emplace(changed.transactional_id);
+    } else if (!expired_ids_.empty()) {
+        expired_ids_.erase(std::string(changed.transactional_id));
+    }
+    if (changed.to != "PrepareCommit") return;
+    for (const ProducerSetup& producer : run_.setup().producers) {
+        if (producer.transactional_id == changed.transactional_id)
+            failures_after_expiry.erase(producer.name);
     }
 }
 

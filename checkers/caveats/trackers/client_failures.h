@@ -17,9 +17,10 @@ namespace assize::checkers {
 /// recover from other errors.
 class ClientFailures {
 public:
-    using Events = EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed, model::CallFailed,
-                           model::ConsumerRebalanceBegan, model::FollowerReadServed,
-                           model::MessageSent, model::TimestampLookedUp>;
+    using Events =
+        EventOf<model::ProducerBatchSplit, model::ProducerBatchFailed, model::CallFailed,
+                model::ConsumerRebalanceBegan, model::FollowerReadServed, model::MessageSent,
+                model::TimestampLookedUp, model::ProducerFailed, model::TransactionStateChanged>;
 
     /// Requires: `run` outlives this object.
     explicit ClientFailures(const RunState& run) : run_(run) {}
@@ -33,6 +34,9 @@ public:
     /// For each producer, the last partition that rejected the producer's sequence numbers during
     /// the final check.
     std::map<std::string, std::string> out_of_order_in;
+    /// For each producer, how often it failed during the final check because its transactional id
+    /// had expired. Only the failures since the last commit of that id count.
+    std::map<std::string, std::int32_t> failures_after_expiry;
     /// The members that exceeded max.poll.interval.ms during the final check.
     std::set<std::string> missed_poll_interval;
     /// For each consumer, the last error that poll() returned during the final check.
@@ -49,7 +53,11 @@ public:
     std::map<std::pair<std::string, std::int32_t>, std::int64_t> served_by_followers;
 
 private:
+    void on_transaction(const model::TransactionStateChanged& changed);
+
     const RunState& run_;
+    /// The transactional ids that expired while idle, and whose producers have not failed yet.
+    std::set<std::string> expired_ids_;
 };
 
 }  // namespace assize::checkers

@@ -375,6 +375,33 @@ TEST(StuckClients, sequence_numbers_stay_wrong_only_after_an_expiry_and_without_
     }
 }
 
+TEST(StuckClients, only_repeated_expiries_of_an_idle_transactional_id_stop_a_worker) {
+    RunConfig setup = with_worker();
+    setup.producers[0].transactional_id = "pay";
+    ToldTrial trial(setup);
+    trial.begin();
+    const auto change = [&](std::string_view from, std::string_view to) {
+        model::TransactionStateChanged changed{};
+        changed.transactional_id = "pay";
+        changed.from = from;
+        changed.to = to;
+        trial.tell("broker-1", changed);
+    };
+    const auto fail_after = [&](std::string_view from, std::string_view to) {
+        change(from, to);
+        trial.tell("producer-1", model::ProducerFailed{"pay", true, "INVALID_PRODUCER_ID_MAPPING"});
+        return caveats_of_billing(trial);
+    };
+    EXPECT_EQ(fail_after("Empty", "Dead"), "");
+    trial.phase(Phase::kFinalCheck);
+    EXPECT_EQ(fail_after("Empty", "Dead"), "") << "the first in the final check";
+    EXPECT_EQ(fail_after("", "Empty"), "") << "the id has not expired";
+    EXPECT_EQ(fail_after("Ongoing", "Dead"), "") << "the id was in use";
+    EXPECT_EQ(fail_after("CompleteAbort", "Dead"), "transactional-id-expired");
+    change("Ongoing", "PrepareCommit");
+    EXPECT_EQ(caveats_of_billing(trial), "") << "it has made progress";
+}
+
 TEST(StuckClients, a_producer_may_be_refused_only_for_a_timeout_above_the_maximum) {
     for (const std::int64_t timeout : {900, 901}) {
         RunConfig setup = with_worker();

@@ -113,7 +113,8 @@ const std::set<std::string_view> kInAnyPartition{"access-refused",
                                                  "repeated-marker-forgotten-producer",
                                                  "session-timeout-out-of-range",
                                                  "static-member-skips-second-round",
-                                                 "transaction-timeout-above-maximum"};
+                                                 "transaction-timeout-above-maximum",
+                                                 "transactional-id-expired"};
 /// The cause removes records of a partition, whoever has written or read them.
 const std::set<std::string_view> kForAnyClient{"all-replicas-lose-data",
                                                "clock-jump",
@@ -311,6 +312,7 @@ const std::vector<Pairing> kPairings{
     {"topic-id-dropped", kAfter, {kSkip}},
     {"topic-recreated", kAfter, {kDuplicate}},
     {"transaction-timeout-above-maximum", kAfter, {kStuckGroup}},
+    {"transactional-id-expired", kAfter, {kStuckGroup}},
     {"truncation-into-compacted-gap", kAfter, {kDirtyRead, kLoss, kSkip}},
     {"unclean-leader-election",
      kAfter,

@@ -19,8 +19,8 @@ namespace {
 constexpr std::pair<std::string_view, unsigned> kStepsOfFaults[] = {
     {"read_offsets elect_leader", 0},
     {"shut_down", Disturbance::kReconnect},
-    {"reassign", Disturbance::kReconnect | Disturbance::kHandover},
-    {"crash", Disturbance::kReconnect | Disturbance::kHandover | Disturbance::kFencing},
+    {"reassign", Disturbance::kReconnect | Disturbance::kNewLeader},
+    {"crash", Disturbance::kReconnect | Disturbance::kNewLeader | Disturbance::kFencing},
     {"disk disk_full rot_log wipe clock_jump clock_drift delete_topic slow_processing",
      Disturbance::kEndless},
 };
@@ -46,8 +46,8 @@ constexpr TimeoutOfStep kTimeoutsOfSteps[] = {
     // A lookup that finds no record is repeated only after this time (OffsetFetcher).
     {0, TimeoutOfStep::kByDuration, "request.timeout.ms", 100},
     {Disturbance::kReconnect, TimeoutOfStep::kClient, "reconnect.backoff.max.ms", 120},
-    {Disturbance::kHandover, TimeoutOfStep::kClient, "retry.backoff.max.ms", 120},
-    {Disturbance::kHandover, TimeoutOfStep::kBroker, "replica.fetch.backoff.ms", 100},
+    {Disturbance::kNewLeader, TimeoutOfStep::kClient, "retry.backoff.max.ms", 120},
+    {Disturbance::kNewLeader, TimeoutOfStep::kBroker, "replica.fetch.backoff.ms", 100},
     {Disturbance::kFencing, TimeoutOfStep::kKraft, "broker.session.timeout.ms", 125},
     {Disturbance::kFencing, TimeoutOfStep::kZooKeeper, "zookeeper.session.timeout.ms", 150},
     {Disturbance::kElection, TimeoutOfStep::kKraft, "controller.quorum.fetch.timeout.ms", 200},
@@ -117,7 +117,7 @@ void Disturbances::on_event(const Events& event) {
     if (event.as<model::ControllerActivated>()) {
         controller_ = name;
     } else if (const auto* leads = event.as<model::BecameLeader>()) {
-        if (leads->leader_epoch.value() > 0) add("a leader change to", Disturbance::kHandover);
+        if (leads->leader_epoch.value() > 0) add("a leader change to", Disturbance::kNewLeader);
     } else if (const auto* reverted = event.as<model::IsrChangeReverted>()) {
         // With ZooKeeper, the leader does not know that the caught-up follower is stopping, so its
         // high watermark waits for it. Source: Kafka, Partition.maybeIncrementLeaderHW.
@@ -137,7 +137,7 @@ void Disturbances::on_event(const Events& event) {
     } else if (died) {
         const bool leaves = died->death == sim::Death::kReturned &&
                             setup.value_of(KeyOwner::kConsumer, name, "group.instance.id").empty();
-        add("the exit of", Disturbance::kHandover | Disturbance::kRebalance |
+        add("the exit of", Disturbance::kNewLeader | Disturbance::kRebalance |
                                (leaves ? 0u : Disturbance::kEviction));
     } else if (event.as<model::LogDirectoryFailed>()) {
         add("a failed log directory of", Disturbance::kEndless);
@@ -174,9 +174,9 @@ void Disturbances::on_fault(const model::FaultBegan& fault, const Events& event)
     } else if (is_stop || fault.action == "reassign") {
         const bool is_orderly =
             setup.value_of(KeyOwner::kBrokers, "", "controlled.shutdown.enable") != "false";
-        if (is_stop && !is_orderly) found.steps |= Disturbance::kHandover | Disturbance::kFencing;
+        if (is_stop && !is_orderly) found.steps |= Disturbance::kNewLeader | Disturbance::kFencing;
         if (is_stop && fault.targets == controller_)
-            found.steps |= Disturbance::kHandover | Disturbance::kFencing | Disturbance::kElection;
+            found.steps |= Disturbance::kNewLeader | Disturbance::kFencing | Disturbance::kElection;
         if (!can_spare(is_stop ? fault.targets : "")) found.steps = Disturbance::kAllSteps;
         has_reassigned_ |= !is_stop;
     }
@@ -271,7 +271,7 @@ void Allowance::add(const Disturbance& next, sim::Instant healed) {
     const bool had_fault = period.steps != 0 && !period.cause->action.empty();
     if (had_fault && !next.action.empty()) period.steps |= Disturbance::kAllSteps;
     const unsigned both = period.steps | next.steps;
-    if (period.steps != 0 && (both & Disturbance::kRebalance) && (both & Disturbance::kHandover))
+    if (period.steps != 0 && (both & Disturbance::kRebalance) && (both & Disturbance::kNewLeader))
         period.steps |= Disturbance::kEviction;
     period.steps |= next.steps;
     if (!had_fault || !next.action.empty()) period.cause = &next;

@@ -17,9 +17,9 @@ struct Disturbance {
     /// The steps of a recovery. Each step may take as long as some timeouts.
     enum Step : unsigned {
         kReconnect = 1,
-        kHandover = 2,  // Clients and followers find a new leader or coordinator.
-        kFencing = 4,   // The session of a broker expires.
-        kElection = 8,  // Another controller becomes active.
+        kNewLeader = 2,  // Clients and followers find a new leader or coordinator.
+        kFencing = 4,    // The session of a broker expires.
+        kElection = 8,   // Another controller becomes active.
         kRebalance = 16,
         kEviction = 32,  // The session of a group member expires.
         kSilence = 64,   // Requests get no response. This may go on while the disturbance lasts.

@@ -149,7 +149,9 @@ void SendsEnd::note_start(const Events& event) {
 }
 
 void SendsEnd::add_stuck_starts(const RunState& run, Findings& findings) const {
-    for (const auto& [producer, failed_at] : starting_) {
+    for (const auto& entry : starting_) {
+        const auto& producer = entry.first;
+        const auto& failed_at = entry.second;
         const ProducerSetup* setup = setup_.producer(producer);
         const ProcessHistory::Process& process = processes_.find(producer);
         // A transaction that does not end is a matter of liveness.transactions-close.

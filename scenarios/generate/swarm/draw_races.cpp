@@ -200,7 +200,7 @@ void RaceDrawer::change_replicas(Change change, Stage& stage, Episode& episode) 
             episode.wait(draws_.duration(0_s, 400_ms));
             return move_leader(stage, episode);
         case Change::kLeaderIsRemoved: {
-            std::ranges::rotate(stage.brokers, stage.brokers.begin() + 1);
+            std::rotate(stage.brokers.begin(), stage.brokers.begin() + 1, stage.brokers.end());
             Stage without = stage;
             // The run can end before the replica is back, and must still reach min.insync.replicas.
             const bool heals_all = scenario_.phases.heal.what == HealingScenario::What::kEverything;

@@ -232,7 +232,8 @@ const std::vector<Pairing> kPairings{
     {"clock-jump", kAfter, {kLoss, kSkip, kStuckGroup}},
     {"commit-after-leaving", kAfter, {kRepeat}},
     {"commit-without-leader-epoch", kAfter, {kRepeat}},
-    {"commit-retried-for-deleted-topic", kAfter, {kStuckGroup}},
+    // A run waits so long for a stuck bystander that the commit times out, and the caveat is gone.
+    {"commit-retried-for-deleted-topic", kAfter, {kSkip}},
     {"compacted-log-keeps-one-batch", kAfter, {kDuplicate}},
     {"compacted-producer-truncated", kAfter, {kDuplicate}},
     {"cooperative-revocation-skips-commit", kAfter, {kSkip}},

@@ -171,7 +171,10 @@ TEST(StallsExplained, a_stopping_follower_may_hold_up_writes_only_with_zookeeper
           std::pair(false, "INELIGIBLE_REPLICA")}) {
         using model::BrokerId;
         RunConfig setup = with_known_timing();
-        if (has_zookeeper) setup.zookeepers.push_back({.id = 1, .name = "zookeeper-1"});
+        if (has_zookeeper) {
+            setup.zookeepers.push_back({.id = 1, .name = "zookeeper-1"});
+            for (NodeSetup& node : setup.nodes) node.is_voter = false;
+        }
         CalmTrial trial(setup);
         trial.fault("shut_down", "broker-3");
         trial.tell("broker-1", model::IsrChangeReverted{BrokerId(1),

@@ -9,10 +9,8 @@
 namespace assize::checkers {
 
 void LateMarkers::on_event(const Events& event) {
-    if (const auto* batch = event.as<model::BatchAppended>()) {
-        is_copy_ = batch->origin == model::AppendedBy::kReplication;
-    } else if (const auto* marker = event.as<model::TxnMarkerAppended>()) {
-        if (!is_copy_) on(*marker, event);
+    if (const auto* marker = event.as<model::TxnMarkerAppended>()) {
+        if (coordinators_.is_marker_of_leader()) on(*marker, event);
     } else if (const auto* sent = event.as<model::TransactionMarkersSent>()) {
         on(*sent, event.id);
     } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/invariants/transaction/transaction_checker.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
@@ -19,7 +20,7 @@ namespace assize::checkers {
 class LateMarkers {
 public:
     using Events = EventOf<model::TransactionMarkersSent, model::TransactionStateChanged,
-                           model::BatchAppended, model::TxnMarkerAppended>;
+                           model::TxnMarkerAppended>;
 
     struct Marker {
         std::string transactional_id;
@@ -34,8 +35,9 @@ public:
         sim::EventId appended{0};
     };
 
-    /// Requires: `trace` outlives this object.
-    explicit LateMarkers(const sim::Trace& trace) : trace_(trace) {}
+    /// Requires: `trace` and `coordinators` outlive this object.
+    LateMarkers(const sim::Trace& trace, const TransactionChecker& coordinators)
+        : trace_(trace), coordinators_(coordinators) {}
 
     void on_event(const Events& event);
 
@@ -46,9 +48,9 @@ private:
     void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
 
     const sim::Trace& trace_;
+    const TransactionChecker& coordinators_;
     std::map<std::int64_t, std::vector<Marker>> unserved_;  // By producer id, oldest first.
     std::vector<Marker> late_;
-    bool is_copy_ = false;  // True if a follower appended the last batch.
 };
 
 }  // namespace assize::checkers

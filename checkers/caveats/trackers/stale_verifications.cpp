@@ -21,10 +21,8 @@ void StaleVerifications::on_event(const Events& event) {
         if (!is_response(*received)) return;
         auto response = under_way_.extract(*event.about.message);
         last_response_[broker] = response ? std::move(response.mapped()) : Epochs();
-    } else if (const auto* batch = event.as<model::BatchAppended>()) {
-        is_copy_ = batch->origin == model::AppendedBy::kReplication;
     } else if (const auto* marker = event.as<model::TxnMarkerAppended>()) {
-        if (!is_copy_) on(*marker, event);
+        if (coordinators_.is_marker_of_leader()) on(*marker, event);
     } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
         on(*changed, event.id);
     } else if (const auto* verified = event.as<model::TransactionVerified>()) {

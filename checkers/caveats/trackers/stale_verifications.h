@@ -23,7 +23,7 @@ public:
     using Events =
         EventOf<model::TransactionCoordinatorLoaded, model::TransactionCoordinatorUnloaded,
                 model::TransactionStateChanged, model::TransactionVerified, model::MessageSent,
-                model::MessageReceived, model::BatchAppended, model::TxnMarkerAppended>;
+                model::MessageReceived, model::TxnMarkerAppended>;
 
     struct Verification {
         std::string transactional_id;
@@ -65,7 +65,6 @@ private:
     std::map<std::tuple<std::int64_t, std::int64_t, std::string>, Addition> additions_;
     std::map<std::int64_t, sim::EventId> decided_;  // The last decision, by producer id.
     std::vector<Verification> stale_;
-    bool is_copy_ = false;  // True if a follower appended the last batch.
 };
 
 }  // namespace assize::checkers

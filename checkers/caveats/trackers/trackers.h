@@ -43,7 +43,7 @@ struct Trackers {
     StalePartitionCounts stale_partition_counts = {};
     UnreadMarkers unread_markers{run.trace(), run.losses()};
     TransactionRequests transaction_requests = {};
-    LateMarkers late_markers{run.trace()};
+    LateMarkers late_markers{run.trace(), white_box.checked.transactions()};
     StaleVerifications stale_verifications{run.trace(), white_box.checked.transactions()};
     UncachedPartitions uncached_partitions{run};
     RecreatedReplicas recreated_replicas{run};

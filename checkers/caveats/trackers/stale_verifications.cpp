@@ -1,5 +1,7 @@
 #include "checkers/caveats/trackers/stale_verifications.h"
 
+#include <utility>
+
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"
 
@@ -7,7 +9,7 @@ namespace assize::checkers {
 
 void StaleVerifications::on_event(const Events& event) {
     if (!event.emitter) return;
-    const Broker broker{event.emitter->process, event.emitter->incarnation.value()};
+    const Life broker = life_of(event);
     const auto is_response = [&](const auto& message) {
         return message.side == model::MessageSide::kResponse &&
                message.api == "AddPartitionsToTxn" && event.about.message;
@@ -45,7 +47,7 @@ void StaleVerifications::on(const model::TransactionStateChanged& fact, sim::Eve
     }
 }
 
-void StaleVerifications::on(const model::TransactionVerified& fact, const Broker& leader,
+void StaleVerifications::on(const model::TransactionVerified& fact, Life leader,
                             sim::EventId event) {
     const Epochs& outdated = last_response_[leader];
     if (outdated.empty() || !fact.error.empty()) return;

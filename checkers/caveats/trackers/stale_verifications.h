@@ -5,10 +5,10 @@
 #include <optional>
 #include <string>
 #include <tuple>
-#include <utility>
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/life.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "model/facts.h"
 #include "sim/trace.h"
@@ -43,7 +43,6 @@ public:
     const std::vector<Verification>& all() const { return stale_; }
 
 private:
-    using Broker = std::pair<sim::ProcessId, std::uint32_t>;  // A process and its incarnation.
     using Epochs = std::map<std::string, std::int32_t>;  // By partition of __transaction_state.
     struct Addition {
         std::int32_t coordinator_epoch;
@@ -51,16 +50,16 @@ private:
     };
 
     void on(const model::TransactionStateChanged& fact, sim::EventId event);
-    void on(const model::TransactionVerified& fact, const Broker& leader, sim::EventId event);
+    void on(const model::TransactionVerified& fact, Life leader, sim::EventId event);
     void on(const model::TxnMarkerAppended& fact, const sim::Event& event);
 
     const sim::Trace& trace_;
     const TransactionChecker& coordinators_;
     Epochs latest_;
-    std::map<Broker, Epochs> loaded_;
+    std::map<Life, Epochs> loaded_;
     /// The outdated epochs of the sender of each AddPartitionsToTxn response that is under way.
     std::map<sim::MessageId, Epochs> under_way_;
-    std::map<Broker, Epochs> last_response_;  // The same for the last response to each broker.
+    std::map<Life, Epochs> last_response_;  // The same for the last response to each broker.
     /// The first addition to a transaction, by producer id, producer epoch and partition.
     std::map<std::tuple<std::int64_t, std::int64_t, std::string>, Addition> additions_;
     std::map<std::int64_t, sim::EventId> decided_;  // The last decision, by producer id.

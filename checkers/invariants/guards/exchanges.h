@@ -1,22 +1,15 @@
 #pragma once
 
-#include <cstdint>
 #include <map>
 #include <optional>
 #include <string_view>
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/life.h"
 #include "model/facts.h"
 
 namespace assize::checkers {
-
-/// A process between one start and its end. A restart forgets everything that the guards compare.
-using Life = std::uint64_t;
-/// Requires: The event has an emitter.
-inline Life life_of(const sim::Event& event) {
-    return Life{event.emitter->process.value()} << 32 | event.emitter->incarnation.value();
-}
 
 /// Tracks how recent the responses are that each process has received. A process that acts on a
 /// response must have sent the request after the state that the response depends on last changed.

@@ -88,7 +88,7 @@ bool is_loaded_after(const Observation& seen, std::uint32_t group, std::uint32_t
         return commit && commit->offset == position && commit->written < deleted;
     };
     // A replaced coordinator still returns the commits that its successor has lost.
-    return seen.trackers().coordinator_loads.has_loaded(log, deleted, used) &&
+    return seen.ledger().commits().has_loaded(log, deleted, used) &&
            (is_old(commits.in_force_at(used)) || is_old(commit_left_at(seen, commits, log, used)));
 }
 

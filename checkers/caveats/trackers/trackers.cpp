@@ -12,7 +12,6 @@ void Trackers::add_to(Router& router) {
     router.add(metadata_answers);
     router.add(stale_end_offsets);
     router.add(unread_markers);
-    router.add(coordinator_loads);
     if (run.setup().transaction_version < 2) {
         router.add(transaction_requests);
         router.add(late_markers);

@@ -2,7 +2,6 @@
 
 #include "checkers/caveats/trackers/blocked_registrations.h"
 #include "checkers/caveats/trackers/client_failures.h"
-#include "checkers/caveats/trackers/coordinator_loads.h"
 #include "checkers/caveats/trackers/damaged_messages.h"
 #include "checkers/caveats/trackers/invented_errors.h"
 #include "checkers/caveats/trackers/late_heartbeats.h"
@@ -48,7 +47,6 @@ struct Trackers {
     UncachedPartitions uncached_partitions{run};
     RecreatedReplicas recreated_replicas{run};
     BlockedRegistrations blocked_registrations = {};
-    CoordinatorLoads coordinator_loads = {};
     StaleAssignments stale_assignments = {};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};

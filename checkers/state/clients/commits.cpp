@@ -205,11 +205,9 @@ void Commits::on(const model::PendingOffsetsDecided& fact, const sim::Event& eve
 }
 
 void Commits::on(const model::CoordinatorLoaded& fact, const sim::Event& event) {
-    // A coordinator that restarts can load its log again in the same epoch. We keep the lowest end,
-    // because the records that it has appended since then are not those of an earlier coordinator.
-    auto& ends = loaded_ends_[std::string(fact.partition)];
-    std::int64_t& lowest = ends.try_emplace(fact.coordinator_epoch, fact.end).first->second;
-    lowest = std::min(lowest, fact.end);
+    // A coordinator that restarts can load its log again in the same epoch. Its first load still
+    // counts, because the log has grown since then only by records of the coordinator's own epoch.
+    loads_[std::string(fact.partition)].push_back({fact.coordinator_epoch, fact.end, event.id});
     for (auto& [key, commits] : all_) {
         const std::string& group = groups_[key.first];
         if (topic_.partition_of(group) != fact.partition) continue;
@@ -227,10 +225,17 @@ void Commits::on(const model::PartitionChanged&, const sim::Event& event) {
 
 bool Commits::is_truncated(std::string_view group, std::int32_t coordinator_epoch,
                            std::int64_t written_at) const {
-    const auto ends = loaded_ends_.find(topic_.partition_of(group));
-    return ends != loaded_ends_.end() &&
-           std::any_of(ends->second.upper_bound(coordinator_epoch), ends->second.end(),
-                       [&](const auto& loaded) { return loaded.second <= written_at; });
+    const auto loads = loads_.find(topic_.partition_of(group));
+    return loads != loads_.end() && std::ranges::any_of(loads->second, [&](const Load& each) {
+               return each.coordinator_epoch > coordinator_epoch && each.end <= written_at;
+           });
+}
+
+bool Commits::has_loaded(const std::string& log, sim::EventId after, sim::EventId before) const {
+    const auto loads = loads_.find(log);
+    return loads != loads_.end() && std::ranges::any_of(loads->second, [&](const Load& each) {
+               return after < each.event && each.event < before;
+           });
 }
 
 bool Commits::is_displaced(const CommittedOffset& offset,

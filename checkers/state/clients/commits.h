@@ -72,6 +72,9 @@ public:
     /// Returns the commits of a group for a partition, or an empty entry if there are no commits.
     /// Partitions with the same name share one entry.
     const OfPartition& find(std::uint32_t group, std::uint32_t partition) const;
+    /// Returns true if a coordinator loaded `log`, such as "__consumer_offsets-12", between the two
+    /// events.
+    bool has_loaded(const std::string& log, sim::EventId after, sim::EventId before) const;
     /// Calls visit(group, partition, commits) for each entry, ordered by group and partition
     /// number.
     template <class Visit>
@@ -92,6 +95,11 @@ private:
         OfPartition* commits;
         std::optional<RequestRef> request;
         CommittedOffset offset;
+    };
+    struct Load {
+        std::int32_t coordinator_epoch;
+        std::int64_t end;
+        sim::EventId event;
     };
 
     /// Returns true if a coordinator with an epoch above `coordinator_epoch` loaded a log that is
@@ -115,8 +123,7 @@ private:
     const Transactions& transactions_;
     OffsetsTopic topic_;
     EpochLookup epoch_in_log_;
-    /// The ends of the logs that coordinators loaded, by partition and coordinator epoch.
-    std::map<std::string, std::map<std::int32_t, std::int64_t>> loaded_ends_;
+    std::map<std::string, std::vector<Load>> loads_;  // By partition of __consumer_offsets.
     std::map<std::pair<std::uint32_t, std::uint32_t>, OfPartition> all_;  // By group and partition.
     /// The requests of each transaction whose outcome is not known yet.
     std::map<std::uint32_t, std::vector<RequestRef>> in_transaction_;

@@ -53,6 +53,11 @@ private:
     std::int64_t nanoseconds_;
 };
 
+/// Returns the number of milliseconds, rounded towards zero.
+constexpr std::int64_t whole_ms(Duration duration) {
+    return duration / Duration::milliseconds(1);
+}
+
 /// A point on one clock. Points of different clocks cannot be subtracted or compared: that does not
 /// compile.
 /// Units: integer nanoseconds since the origin of the clock.

@@ -21,14 +21,13 @@ std::optional<std::string> why_topic_is_missing(std::string_view topic, const Ru
 
 std::optional<std::string> why_timeout_is_refused(const ProducerSetup& producer,
                                                   const RunState& run) {
-    constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
     const std::string error = run.refused_producers().error_of(producer.name).value_or("");
     const sim::Duration limit = run.setup().cluster.transaction_max_timeout;
     if (producer.transactional_id.empty() || error.empty() || producer.transaction_timeout <= limit)
         return std::nullopt;
     return fmt::format(
         "{} got the error {}: transaction.timeout.ms={} is above transaction.max.timeout.ms={}",
-        producer.name, error, producer.transaction_timeout / kMillisecond, limit / kMillisecond);
+        producer.name, error, sim::whole_ms(producer.transaction_timeout), sim::whole_ms(limit));
 }
 
 std::optional<std::string> why_producer_is_refused(const ProducerSetup& producer,

@@ -14,12 +14,11 @@ void observe_processing_exceeds_poll_interval(Observation& seen) {
             consumer->membership->longest_processing < consumer->membership->max_poll_interval)
             continue;
         const MembershipSetup& member = *consumer->membership;
-        constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
         const std::string why = fmt::format(
             "{} leaves its group before it can commit. Processing the records from one poll() "
             "takes up to {} ms ({} ms per record), which is longer than max.poll.interval.ms={}",
-            name, member.longest_processing / kMillisecond, member.processing / kMillisecond,
-            member.max_poll_interval / kMillisecond);
+            name, sim::whole_ms(member.longest_processing), sim::whole_ms(member.processing),
+            sim::whole_ms(member.max_poll_interval));
         add_stuck_client(seen, name, seen.after_healing(why));
     }
 }

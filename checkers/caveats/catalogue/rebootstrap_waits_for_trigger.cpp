@@ -42,7 +42,7 @@ void observe_rebootstrap_waits_for_trigger(Observation& seen) {
         const ProcessHistory::Process& process = seen.processes().find(producer.name);
         const sim::Instant end = process.is_dead() ? process.deaths.back().at : seen.run().now();
         const sim::Duration waited = end - healing.ended_at;
-        if (waited / sim::Duration::milliseconds(1) >= std::atoll(trigger.c_str())) continue;
+        if (sim::whole_ms(waited) >= std::atoll(trigger.c_str())) continue;
         add_stuck_producer(seen, producer,
                            seen.after_healing(fmt::format(
                                "{} tries the brokers in its latest metadata in turn, and {} stay "

@@ -44,7 +44,7 @@ struct ValueText {
     ValueText(std::string words) : text(std::move(words)) {}
     ValueText(const char* words) : text(words) {}
     ValueText(std::int64_t number) : text(std::to_string(number)) {}
-    ValueText(sim::Duration duration) : ValueText(duration / sim::Duration::milliseconds(1)) {}
+    ValueText(sim::Duration duration) : ValueText(sim::whole_ms(duration)) {}
 
     std::string text;
 };

@@ -257,8 +257,7 @@ bool was_blocked(const state::Send& send, const std::string& limit,
                  const OutageEvidence& evidence) {
     if (evidence.run.ledger().word(send.error) != "REQUEST_TIMED_OUT") return false;
     const sim::Duration took = evidence.times.of(send.ended) - evidence.times.of(send.invoked);
-    return !limit.empty() &&
-           std::llabs(took / sim::Duration::milliseconds(1) - std::atoll(limit.c_str())) <= 1;
+    return !limit.empty() && std::llabs(sim::whole_ms(took) - std::atoll(limit.c_str())) <= 1;
 }
 
 /// Returns true if the application asked to abort the send's transaction before the send ended.

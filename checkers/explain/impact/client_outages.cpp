@@ -186,7 +186,7 @@ private:
             if (!at || std::min(*at - wait.span.from, timeout) * 2 < wait.length()) continue;
             return fmt::format(
                 "{} waited for a response from {} until request.timeout.ms={} had passed", process,
-                name, timeout / sim::Duration::milliseconds(1));
+                name, sim::whole_ms(timeout));
         }
         return "";
     }

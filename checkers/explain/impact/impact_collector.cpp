@@ -131,8 +131,8 @@ std::optional<ImpactTotal> ImpactCollector::instability(const RunConfig& setup) 
         .what = "elections without any fault",
         .sentence = fmt::format("the controller fenced running brokers, with "
                                 "broker.heartbeat.interval.ms={} and broker.session.timeout.ms={}",
-                                cluster.heartbeat_interval / sim::Duration::milliseconds(1),
-                                cluster.session_timeout / sim::Duration::milliseconds(1))};
+                                sim::whole_ms(cluster.heartbeat_interval),
+                                sim::whole_ms(cluster.session_timeout))};
 }
 
 void Throttling::on_event(const Events& event) {

@@ -38,8 +38,7 @@ constexpr ReplicationKeys kKeysOfTransactions{"__transaction_state",
 
 /// Returns a cause whose text ends with the key and the value of the timeout that had to expire.
 OutageCause until_timeout(std::string_view text, std::string_view key, sim::Duration value) {
-    return {fmt::format("{} {}={}", text, key, value / sim::Duration::milliseconds(1)),
-            std::string(key)};
+    return {fmt::format("{} {}={}", text, key, sim::whole_ms(value)), std::string(key)};
 }
 
 class OutageSearch : OutageEvidence {

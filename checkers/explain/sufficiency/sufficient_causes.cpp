@@ -11,10 +11,6 @@ namespace assize::checkers {
 
 namespace {
 
-std::int64_t stall_ms(sim::Duration time) {
-    return time / sim::Duration::milliseconds(1);
-}
-
 /// Returns the time at which the applications stopped holding up a reader. Before that time, no
 /// subscriber of the topic was running, or a transaction was open that was older than the stall.
 sim::Instant start_of_reading(const Stall& stall, const OutageEvidence& evidence) {
@@ -107,20 +103,20 @@ void SufficientCauses::check(const Stall& stall, const Allowance& allowance,
     told.witness = {{evidence_.times.first_at(wait.span.from), "the stall begins"},
                     {ended, "the stall ends"}};
     std::string cause = "no fault explains that";
-    told.expected = fmt::format("a wait of at most {} ms", stall_ms(usual + busy));
+    told.expected = fmt::format("a wait of at most {} ms", sim::whole_ms(usual + busy));
     const Allowance::Period* period = allowance.period_before(excess.to);
     if (period && period->span.to > wait.span.from) {
         const sim::Duration allowed = wait.length() - excess.length() + usual + busy;
         cause = fmt::format("{} and the timeouts in force, such as {}, explain at most {} ms",
                             period->cause->name, allowance.timeout_for(period->steps, allowed),
-                            stall_ms(allowed));
-        told.expected = fmt::format("a wait of at most {} ms", stall_ms(allowed));
+                            sim::whole_ms(allowed));
+        told.expected = fmt::format("a wait of at most {} ms", sim::whole_ms(allowed));
     }
     if (period) told.witness.push_back({period->cause->event, "the last possible cause"});
     keep_few(told.witness);
     told.summary = fmt::format("{} could not {} {} for {} ms, but {}", wait.client,
                                stall.is_of_reader ? "read" : "write to", wait.partition,
-                               stall_ms(wait.length()), cause);
+                               sim::whole_ms(wait.length()), cause);
     told.observed =
         fmt::format("no progress from {} to {}", in_ms(wait.span.from), in_ms(wait.span.to));
     Scope scope{.partition = wait.partition, .client = stall.processes.front()};
@@ -150,7 +146,7 @@ void SufficientCauses::explain(RunImpact& impact) const {
             continue;
         const sim::Duration rest = wait.span.to - std::max(period->span.from, wait.span.from);
         wait.cause += fmt::format("; the recovery took {} ms, which timeouts such as {} allow",
-                                  stall_ms(rest), allowance.timeout_for(period->steps, rest));
+                                  sim::whole_ms(rest), allowance.timeout_for(period->steps, rest));
     }
 }
 

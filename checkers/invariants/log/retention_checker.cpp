@@ -18,7 +18,7 @@ namespace {
 constexpr std::int64_t kWallMsAtStart = 1'767'225'600'000;
 
 std::int64_t true_ms(sim::Instant at) {
-    return kWallMsAtStart + at.since_origin() / sim::Duration::milliseconds(1);
+    return kWallMsAtStart + sim::whole_ms(at.since_origin());
 }
 
 /// Formats a number of milliseconds in a suitable unit, such as "8 days" or "90 s".

@@ -76,7 +76,7 @@ std::int64_t RetentionSettings::clock_ahead_ms(std::int32_t broker, sim::Instant
     const auto host = host_of_.find(broker);
     const auto clock = host == host_of_.end() ? clocks_.end() : clocks_.find(host->second);
     if (clock == clocks_.end()) return 0;
-    return clock->second.ahead_at(at) / sim::Duration::milliseconds(1);
+    return sim::whole_ms(clock->second.ahead_at(at));
 }
 
 // --- Settings ------------------------------------------------------------------------------

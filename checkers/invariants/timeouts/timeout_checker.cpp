@@ -18,10 +18,6 @@ constexpr sim::Duration kBetweenTimeoutChecks = sim::Duration::milliseconds(100)
 constexpr auto kRequestsOfMembers = std::to_array<std::string_view>(
     {"Heartbeat", "ConsumerGroupHeartbeat", "JoinGroup", "SyncGroup", "OffsetCommit"});
 
-std::int64_t whole_milliseconds(sim::Duration duration) {
-    return duration / sim::Duration::milliseconds(1);
-}
-
 /// If a group coordinator cannot write the removal of a member, it retries after this time.
 constexpr sim::Duration kRemovalBackoff = sim::Duration::milliseconds(500);
 
@@ -136,7 +132,7 @@ bool TimeoutChecker::is_overdue(const Process& node, const Timer& timer) const {
     const std::int64_t drift = std::min(clock.drift_ppb, node.timeouts->slowest_drift_ppb);
     // Returns the time that has passed on the slowest clock that the node has had.
     const auto since = [&](sim::Instant begin) {
-        const std::int64_t elapsed = whole_milliseconds(now_ - begin);
+        const std::int64_t elapsed = sim::whole_ms(now_ - begin);
         return sim::Duration::milliseconds(elapsed + elapsed * drift / 1'000'000'000);
     };
     const sim::Duration reaction = timer.check_interval + kTolerance;
@@ -147,8 +143,8 @@ bool TimeoutChecker::is_overdue(const Process& node, const Timer& timer) const {
 void TimeoutChecker::violate(Invariant invariant, std::string about, std::string_view action,
                              const Timer& timer, std::string_view start) {
     violations_.add(invariant, {std::move(about)},
-                    fmt::format("{} after {} ms", action, whole_milliseconds(timer.timeout)),
-                    fmt::format("none after {} ms", whole_milliseconds(now_ - timer.start.at)), {},
+                    fmt::format("{} after {} ms", action, sim::whole_ms(timer.timeout)),
+                    fmt::format("none after {} ms", sim::whole_ms(now_ - timer.start.at)), {},
                     {{timer.start.event, std::string(start)}});
 }
 

@@ -11,7 +11,7 @@ using namespace model;
 namespace {
 
 std::string session_time_text(sim::Duration duration) {
-    return fmt::format("{} ms", duration / sim::Duration::milliseconds(1));
+    return fmt::format("{} ms", sim::whole_ms(duration));
 }
 
 }  // namespace

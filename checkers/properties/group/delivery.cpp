@@ -148,7 +148,7 @@ void compare_retention(Backlog& backlog, const TopicSetup& topic, std::int64_t b
     if (const auto ms = topic.retention_ms) {
         const sim::Duration age_of_last = run.now() - pace.last + backlog.needs;
         compare(fmt::format("retention.ms={}", *ms), written * static_cast<double>(*ms) / 1000,
-                age_of_last / sim::Duration::milliseconds(1) > *ms);
+                sim::whole_ms(age_of_last) > *ms);
     }
     if (const auto bytes = topic.retention_bytes) {
         std::int32_t size = 1;

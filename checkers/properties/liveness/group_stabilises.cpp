@@ -158,7 +158,7 @@ Findings GroupStabilises::finish(const RunState& run) {
     findings.was_tested = judged > 0;
     findings.exposure = {{"groups", judged},
                          {"rebalances", rebalances},
-                         {"longest_rebalance_ms", longest.nanoseconds() / 1'000'000}};
+                         {"longest_rebalance_ms", sim::whole_ms(longest)}};
     return findings;
 }
 

@@ -20,10 +20,6 @@ constexpr std::string_view kProducerDied = "CLIENT_CRASHED";
 /// A placeholder for the partition of a stuck send that was never assigned to a partition.
 constexpr const char* kEachPartition = "each partition";
 
-std::int64_t whole_ms(sim::Duration duration) {
-    return duration / sim::Duration::milliseconds(1);
-}
-
 /// Returns true if a partition has been writable since before the event. The cluster counts as
 /// recovered even if a partition has too few replicas for acks=all.
 bool was_writable_at(sim::EventId event, const std::string& partition, const RunState& run) {
@@ -174,7 +170,7 @@ void SendsEnd::add_stuck_starts(const RunState& run, Findings& findings) const {
                 "initTransactions of {} still times out long after the cluster has recovered",
                 producer);
             verdict.expected = "a producer that writes again after healing";
-            verdict.observed = fmt::format("no producer id after {} ms", whole_ms(waited));
+            verdict.observed = fmt::format("no producer id after {} ms", sim::whole_ms(waited));
             verdict.witness = {{failed_at, "violated here"}};
         };
         const Scope scope{.client = producer, .transactional_id = setup->transactional_id};
@@ -253,9 +249,9 @@ void SendsEnd::explain(const Late& late, PropertyVerdict& verdict) const {
                                   late.ended_at ? "ended too late" : "never ended");
     verdict.expected =
         fmt::format("an end of it within {} ms: max.block.ms and delivery.timeout.ms",
-                    whole_ms(bound_of(late.producer)));
-    verdict.observed = late.ended_at ? fmt::format("an end after {} ms", whole_ms(late.took))
-                                     : fmt::format("none after {} ms", whole_ms(late.took));
+                    sim::whole_ms(bound_of(late.producer)));
+    verdict.observed = late.ended_at ? fmt::format("an end after {} ms", sim::whole_ms(late.took))
+                                     : fmt::format("none after {} ms", sim::whole_ms(late.took));
     if (!late.stuck_in.empty()) {
         const std::string& partition =
             late.stuck_in == kEachPartition ? late.send.failed_in : late.stuck_in;

@@ -14,10 +14,6 @@ namespace {
 
 constexpr std::string_view kMutationRate = "controller_mutation_rate";
 
-std::int64_t quota_ms(sim::Duration duration) {
-    return duration / sim::Duration::milliseconds(1);
-}
-
 std::string charged_client(const model::QuotaCharged& charge) {
     return fmt::format("user {} with client id {}", charge.user, charge.client_id);
 }
@@ -54,7 +50,7 @@ void QuotaRespected::on_event(const Events& event) {
     } else if (is_throttled) {
         report(event, "was throttled by a quota that does not exist",
                fmt::format("no throttling: the node knows no {} for it", charge.key),
-               fmt::format("a throttle time of {} ms", quota_ms(charge.throttle)),
+               fmt::format("a throttle time of {} ms", sim::whole_ms(charge.throttle)),
                {{quota.removal ? quota.removal->event : sim::EventId(0), "the quota is removed"}});
     }
 }
@@ -120,20 +116,20 @@ void QuotaRespected::check_rate(const Events& event, const Node& node, const Quo
     std::int64_t least = 0;
     std::int64_t most = std::numeric_limits<std::int32_t>::max();
     if (is_mutation) {
-        least = recent * 1000 / (rate + 1) > 2 * quota_ms(all) ? 1 : 0;
+        least = recent * 1000 / (rate + 1) > 2 * sim::whole_ms(all) ? 1 : 0;
     } else if (rate > 0) {
-        const std::int64_t window = quota_ms(charge.window);
-        least = (recent + charge.amount) * 1000 / (rate + 1) - quota_ms(all) - window - 1;
+        const std::int64_t window = sim::whole_ms(charge.window);
+        least = (recent + charge.amount) * 1000 / (rate + 1) - sim::whole_ms(all) - window - 1;
         most = std::clamp<std::int64_t>(
-            (older + charge.amount) * 1000 / rate - quota_ms(all) + window + 1, 0, most);
+            (older + charge.amount) * 1000 / rate - sim::whole_ms(all) + window + 1, 0, most);
     }
-    const std::int64_t throttle = quota_ms(charge.throttle);
+    const std::int64_t throttle = sim::whole_ms(charge.throttle);
     if (throttle >= std::min(least, most) && throttle <= most) return;
     const bool is_short = throttle < most;
     report(event, is_short ? "was not held to its quota" : "was held below its quota",
            fmt::format("a throttle time of at {} {} ms: {} in the last {} ms, with {}={} of {}",
                        is_short ? "least" : "most", is_short ? least : most, recent + charge.amount,
-                       quota_ms(all), charge.key, rate, quota.record->entity),
+                       sim::whole_ms(all), charge.key, rate, quota.record->entity),
            fmt::format("{} ms", throttle), {{quota.record->event, "the quota is set"}});
 }
 
@@ -141,10 +137,11 @@ void QuotaRespected::check_muting(const Events& event, const Node& node) {
     const model::QuotaCharged& charge = *event.as<model::QuotaCharged>();
     Connection& connection = connections_[{node, charge.peer, charge.peer_port}];
     if (charge.clock < connection.muted_until) {
-        report(event, "was served while it was throttled",
-               "no request of the connection is read until its throttle time has passed",
-               fmt::format("one {} ms earlier", quota_ms(connection.muted_until - charge.clock)),
-               {{connection.muted_at, "the connection is throttled"}});
+        report(
+            event, "was served while it was throttled",
+            "no request of the connection is read until its throttle time has passed",
+            fmt::format("one {} ms earlier", sim::whole_ms(connection.muted_until - charge.clock)),
+            {{connection.muted_at, "the connection is throttled"}});
     }
     connection = {charge.clock + charge.throttle, event.id};
 }
@@ -153,7 +150,7 @@ void QuotaRespected::check_progress(const Events& event, const Node& node, const
     const model::QuotaCharged& charge = *event.as<model::QuotaCharged>();
     const std::tuple client{node, std::string(charge.user), std::string(charge.client_id)};
     const sim::Duration longest = charge.window * charge.windows + charge.window;
-    if (!charge.refused || charge.amount * 1000 / (*quota.value + 1) <= quota_ms(longest)) {
+    if (!charge.refused || charge.amount * 1000 / (*quota.value + 1) <= sim::whole_ms(longest)) {
         refusals_.erase(client);
         return;
     }

@@ -126,9 +126,8 @@ void Authenticated::on(const model::RequestAdmitted& fact, const Events& event) 
     // lifetime with its own clock, which may drift.
     const sim::Duration age = event.at - *connection->logged_in;
     if (age - connection->lifetime > connection->lifetime / 8 && !fact.api.starts_with("Sasl")) {
-        constexpr sim::Duration kMillisecond = sim::Duration::milliseconds(1);
         refuse(fmt::format("{} ms after its login, with connections.max.reauth.ms={}",
-                           age / kMillisecond, connection->lifetime / kMillisecond));
+                           sim::whole_ms(age), sim::whole_ms(connection->lifetime)));
     }
 }
 

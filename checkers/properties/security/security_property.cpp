@@ -79,7 +79,7 @@ Findings SecurityProperty::finish(const RunState&) {
         findings.exposure, [](const auto& counted) { return counted.second > 0; });
     if (stale_) {
         findings.violations.push_back(*stale_);
-        findings.exposure["longest_stale_ms"] = stale_for_ / sim::Duration::milliseconds(1);
+        findings.exposure["longest_stale_ms"] = sim::whole_ms(stale_for_);
     }
     return findings;
 }

@@ -53,14 +53,8 @@ RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
     return faults;
 }
 
-}  // namespace
-
-Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings) {
-    return draw_swarm(seed, settings, Draws(sim::Random(seed).split("swarm")));
-}
-
-Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {
-    Features features = draw_features(settings.features, source.split("features"));
+Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSettings& settings,
+                            const Draws& source) {
     features.zookeepers = draw_zookeepers(settings, source.split("zookeeper"));
     const std::string words = to_words(features);
     Scenario scenario{
@@ -95,6 +89,17 @@ Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Dra
     return scenario;
 }
 
+}  // namespace
+
+Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings) {
+    return draw_swarm(seed, settings, Draws(sim::Random(seed).split("swarm")));
+}
+
+Scenario draw_swarm(std::uint64_t seed, const SwarmSettings& settings, const Draws& source) {
+    const Features features = draw_features(settings.features, source.split("features"));
+    return draw_with_features(features, seed, settings, source);
+}
+
 Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) {
     Features features = draw_features({}, source.split("features"));
     features.zookeepers = cluster.zookeepers;
@@ -118,10 +123,10 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) 
 
 Plan draw_plan(std::uint64_t seed, const SwarmSettings& settings) {
     const Draws source(sim::Random(seed).split("swarm"));
-    Plan plan = plan_of(draw_swarm(seed, settings, source), seed);
+    const Features features = draw_features(settings.features, source.split("features"));
+    Plan plan = plan_of(draw_with_features(features, seed, settings, source), seed);
     // Only the plan has the individual faults of the streams.
-    if (!draw_features(settings.features, source.split("features")).excessive_faults)
-        keep_faults_tolerable(plan);
+    if (!features.excessive_faults) keep_faults_tolerable(plan);
     return plan;
 }
 

@@ -81,10 +81,10 @@ void ReplicaGuards::on_control(const Events& event) {
     const auto end = replicas_.lower_bound({life_of(event) + 1, sim::NameId(0)});
     const auto check = [&](const auto* fact) {
         if (!fact || fact->error != "NONE" || fact->leader_epoch < 0) return;
+        const std::string label = label_in(*fact);
         for (auto at = first; at != end; ++at) {
             const Replica& replica = at->second;
-            if (fact->leader_epoch >= replica.leader_epoch || replica.label != label_in(*fact))
-                continue;
+            if (fact->leader_epoch >= replica.leader_epoch || replica.label != label) continue;
             violate(Invariant::kStaleRoleIgnored, replica,
                     fmt::format("leader epoch {} or later", replica.leader_epoch),
                     fmt::format("it applies a request with leader epoch {}", fact->leader_epoch));

@@ -36,24 +36,25 @@ static_assert(kGuardRows.size() == static_cast<std::size_t>(EpochKind::kProducer
 
 }  // namespace
 
-const RequestGuards::Known* RequestGuards::newer_than(const Stale& request,
+const RequestGuards::Known* RequestGuards::newer_than(const KeyView& key, std::int64_t epoch,
+                                                      sim::EventId received_at,
                                                       std::string_view api) const {
-    const auto found = known_.find(request.key);
-    if (found == known_.end() || found->second.rises_since > request.received_at) return nullptr;
+    const auto found = known_.find(key);
+    if (found == known_.end() || found->second.rises_since > received_at) return nullptr;
     // These requests raise the epoch. If the response is lost, the client repeats the old epoch.
     const bool raises =
         api == "ConsumerGroupHeartbeat" || api == "EndTxn" || api == "InitProducerId";
     const Known& known = found->second;
-    return request.epoch < (raises ? known.of_retry : known.epoch) ? &known : nullptr;
+    return epoch < (raises ? known.of_retry : known.epoch) ? &known : nullptr;
 }
 
 void RequestGuards::on_message(const EventOf<MessageSent, MessageReceived>& event) {
     if (const auto* received = event.as<MessageReceived>()) {
         for (const CarriedEpoch& each : received->epochs) {
             if (!event.emitter || !event.about.message) return;
-            const Stale request{{life_of(event), each.kind, each.of}, each.epoch, event.id};
-            if (newer_than(request, received->api))
-                unanswered_.emplace(*event.about.message, request);
+            const KeyView key{life_of(event), each.kind, each.of};
+            if (newer_than(key, each.epoch, event.id, received->api))
+                unanswered_.emplace(*event.about.message, Stale{Key(key), each.epoch, event.id});
         }
         return;
     }
@@ -63,7 +64,7 @@ void RequestGuards::on_message(const EventOf<MessageSent, MessageReceived>& even
     if (request.empty() || sent.error) return;
     // Compare again, because the node may have reverted its epoch while the request waited.
     const Stale& stale = request.mapped();
-    const Known* known = newer_than(stale, sent.api);
+    const Known* known = newer_than(stale.key, stale.epoch, stale.received_at, sent.api);
     if (!known) return;
     const GuardRow& row = kGuardRows.at(static_cast<std::size_t>(std::get<EpochKind>(stale.key)));
     violations_.add(row.invariant, {std::string(trace_.name(event.emitter->process))},
@@ -76,10 +77,13 @@ void RequestGuards::on_message(const EventOf<MessageSent, MessageReceived>& even
                                   stale.epoch, known->epoch)}});
 }
 
-RequestGuards::Known& RequestGuards::learn(const sim::Event& event, EpochKind kind, std::string of,
-                                           std::int64_t epoch) {
+RequestGuards::Known& RequestGuards::learn(const sim::Event& event, EpochKind kind,
+                                           std::string_view of, std::int64_t epoch) {
     const Known first{epoch, 0, event.id, event.id};
-    Known& known = known_.try_emplace({life_of(event), kind, std::move(of)}, first).first->second;
+    const KeyView key{life_of(event), kind, of};
+    const auto found = known_.find(key);
+    if (found == known_.end()) return known_.emplace(Key(key), first).first->second;
+    Known& known = found->second;
     if (epoch < known.epoch) known = first;
     if (epoch > known.epoch) known = {epoch, known.epoch, known.rises_since, event.id};
     return known;
@@ -97,18 +101,18 @@ void RequestGuards::on_state(const States& event) {
     using enum EpochKind;
     if (!event.emitter) return;
     const auto partition = partition_of(event);
-    const auto label = [&] { return std::string(partition ? trace_.name(*partition) : ""); };
+    const auto label = [&] { return partition ? trace_.name(*partition) : std::string_view(); };
     if (const auto* leads = event.as<BecameLeader>()) {
         learn(event, kLeader, label(), leads->leader_epoch.value());
     } else if (const auto* follows = event.as<BecameFollower>()) {
         learn(event, kLeader, label(), follows->leader_epoch.value());
     } else if (event.as<ReplicaStopped>()) {
-        known_.erase({life_of(event), kLeader, label()});
+        known_.erase({life_of(event), kLeader, std::string(label())});
     } else if (const auto* quorum = event.as<KraftStateChanged>()) {
         learn(event, kQuorum, "", quorum->epoch);
     } else if (const auto* group = event.as<GroupStateChanged>()) {
         // With the new protocol, a member may be behind the epoch of its group.
-        learn(event, kGeneration, std::string(group->group),
+        learn(event, kGeneration, group->group,
               group->protocol == "classic" ? group->generation : -1);
     } else if (const auto* member = event.as<MemberAssigned>()) {
         learn(event, kMember, fmt::format("{} of {}", member->member, member->group),

@@ -1,7 +1,9 @@
 #pragma once
 
+#include <functional>
 #include <map>
 #include <string>
+#include <string_view>
 #include <tuple>
 
 #include "checkers/invariants/guards/exchanges.h"
@@ -34,6 +36,8 @@ public:
 
 private:
     using Key = std::tuple<Life, model::EpochKind, std::string>;
+    /// Finds a Key without copying its text, because most requests carry an epoch.
+    using KeyView = std::tuple<Life, model::EpochKind, std::string_view>;
     struct Known {
         std::int64_t epoch;
         std::int64_t of_retry;  // The lowest epoch in the retry of a request that raised `epoch`.
@@ -46,14 +50,15 @@ private:
         sim::EventId received_at;
     };
 
-    Known& learn(const sim::Event& event, model::EpochKind kind, std::string of,
+    Known& learn(const sim::Event& event, model::EpochKind kind, std::string_view of,
                  std::int64_t epoch);
     void forget(const sim::Event& event, std::initializer_list<model::EpochKind> kinds);
-    const Known* newer_than(const Stale& request, std::string_view api) const;
+    const Known* newer_than(const KeyView& key, std::int64_t epoch, sim::EventId received_at,
+                            std::string_view api) const;
 
     const sim::Trace& trace_;
     Violations& violations_;
-    std::map<Key, Known> known_;
+    std::map<Key, Known, std::less<>> known_;
     std::map<sim::MessageId, Stale> unanswered_;
 };
 

@@ -234,6 +234,7 @@ struct RunConfig {
     /// The ZooKeeper servers. Empty in KRaft mode. In ZooKeeper mode, the brokers behave as in
     /// Kafka 3.9, and no node is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};
+    std::uint16_t controller_port = 0;  // The port on which each voter serves as a controller.
     std::vector<ServiceLimit> limits = {};
     /// Returns the value of any setting as it would appear in a properties file, or an empty string
     /// if the setting has no value. `name` is the name of the topic or client. Only explanations

@@ -13,6 +13,7 @@
 #include "model/config/release.h"
 #include "model/metadata/features.h"
 #include "model/metadata/topic_name.h"
+#include "model/rpc/resolve.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/final_read.h"
 
@@ -387,6 +388,7 @@ checkers::RunConfig run_config(const Plan& plan) {
     if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);
     setup.value_of = KeyValues(plan);
+    setup.controller_port = model::rpc::kControllerPort.value();
     setup.limits = plan.limits;
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));

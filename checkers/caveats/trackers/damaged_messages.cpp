@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "model/facts.h"
@@ -24,12 +25,22 @@ std::string other_end(std::string_view connection, std::string_view host) {
 }  // namespace
 
 void DamagedMessages::on_event(const Events& event) {
+    if (const auto* opened = event.as<sim::ConnectionOpened>()) {
+        const auto is_server = [&](const NodeSetup& node) {
+            return node.is_voter && run_.processes().find(node.name).host == opened->to_host;
+        };
+        if (opened->to_port.value() == run_.setup().controller_port &&
+            std::ranges::any_of(run_.setup().nodes, is_server))
+            to_controllers_.insert(opened->connection);
+        return;
+    }
     if (!event.about.message) return;
-    if (event.as<sim::FrameCorrupted>()) {
-        std::string& connection = under_way_[*event.about.message];
+    if (const auto* corrupted = event.as<sim::FrameCorrupted>()) {
+        std::string connection;
         for (const sim::Subject& subject : event.about.subjects) {
-            if (subject.kind == "connection") connection = trace_.name(subject.name);
+            if (subject.kind == "connection") connection = run_.trace().name(subject.name);
         }
+        under_way_.emplace(*event.about.message, Connection{corrupted->connection, connection});
         // Treat a damaged frame on ZooKeeper's client port (2181) as accepted immediately. That
         // protocol has no checksums, and no later event would report the acceptance.
         if (!connection.ends_with(":2181")) return;
@@ -42,14 +53,14 @@ void DamagedMessages::on_event(const Events& event) {
     if (!received) return;
     const auto damaged = under_way_.extract(*event.about.message);
     if (damaged.empty()) return;
-    std::string receiver(trace_.name(event.emitter->process));
-    std::string sender = other_end(damaged.mapped(), receiver);
+    std::string receiver(run_.trace().name(event.emitter->process));
+    std::string sender = other_end(damaged.mapped().name, receiver);
     all_.push_back({.api = std::string(received->api),
                     .side = std::string(to_string(received->side)),
                     .sender = std::move(sender),
                     .receiver = std::move(receiver),
                     .received_at = event.id,
-                    .is_for_broker = damaged.mapped().ends_with(":9092")});
+                    .is_for_broker = !to_controllers_.contains(damaged.mapped().id)});
 }
 
 std::string to_string(const DamagedMessages::Message& message) {

@@ -1,11 +1,13 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/properties/run_state.h"
 #include "model/facts.h"
 #include "sim/network/facts.h"
 #include "sim/trace.h"
@@ -17,10 +19,10 @@ namespace assize::checkers {
 /// therefore accepts a damaged offset, epoch or high watermark.
 class DamagedMessages {
 public:
-    using Events = EventOf<sim::FrameCorrupted, model::MessageReceived>;
+    using Events = EventOf<sim::ConnectionOpened, sim::FrameCorrupted, model::MessageReceived>;
 
-    /// Requires: The trace outlives this object.
-    explicit DamagedMessages(const sim::Trace& trace) : trace_(trace) {}
+    /// Requires: `run` outlives this object.
+    explicit DamagedMessages(const RunState& run) : run_(run) {}
 
     struct Message {
         std::string api;  // "Fetch"
@@ -39,9 +41,15 @@ public:
     const std::vector<Message>& all() const { return all_; }
 
 private:
-    const sim::Trace& trace_;
-    /// The damaged messages that are still in flight, each with the name of its connection.
-    std::map<sim::MessageId, std::string> under_way_;
+    struct Connection {
+        sim::ConnectionId id;
+        std::string name;
+    };
+
+    const RunState& run_;
+    std::set<sim::ConnectionId> to_controllers_;
+    /// The damaged messages that are still in flight, each with its connection.
+    std::map<sim::MessageId, Connection> under_way_;
     std::vector<Message> all_;
 };
 

@@ -33,7 +33,7 @@ struct Trackers {
 
     const RunState& run;
     WhiteBoxTrackers white_box;
-    DamagedMessages damaged_messages{run.trace()};
+    DamagedMessages damaged_messages{run};
     InventedErrors invented_errors{run.trace()};
     NodeFailures node_failures{run.trace()};
     ClientFailures client_failures{run};

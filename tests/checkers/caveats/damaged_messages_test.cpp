@@ -34,6 +34,21 @@ TEST(DamagedMessage, between_brokers_breaks_only_the_partitions_that_both_have) 
     EXPECT_FALSE(trial.finish().has_unscoped_caveat);
 }
 
+TEST(DamagedMessage, between_voters_can_break_everything_only_on_the_port_of_a_controller) {
+    RunConfig setup = ToldTrial::usual();
+    setup.controller_port = 9093;
+    for (const sim::Port port : {sim::Port(9093), sim::Port(9094)}) {
+        ToldTrial trial(setup);
+        trial.begin();
+        trial.tell("broker-2",
+                   sim::ConnectionOpened{sim::ConnectionId(1), trial.host("broker-2"),
+                                         sim::Port(40000), trial.host("broker-1"), port});
+        trial.damage_message("broker-1", "broker-2");
+        EXPECT_EQ(trial.caveats(Anomaly::kReplicaInvariant, {.partition = "other-0"}),
+                  port == sim::Port(9093) ? "damaged-node-message" : "");
+    }
+}
+
 TEST(DamagedMessage, to_a_client_breaks_only_what_that_client_sees_from_then_on) {
     ToldTrial trial;
     const sim::EventId before = trial.decide({});

@@ -83,14 +83,17 @@ const Caveat kCommitRetriedForDeletedTopic{
     .info = {.id = "commit-retried-for-deleted-topic",
              .kind = CaveatKind::kLimit,
              .evidence = Evidence::kSource,
-             .summary = "A member commits an offset of a deleted topic, for example when it gives "
-                        "up its partitions. commitSync() retries until default.api.timeout.ms has "
-                        "passed. Meanwhile, the member reads no other topic, and its group cannot "
-                        "finish a rebalance. The automatic commit before a rebalance is retried in "
-                        "the same way, for up to max.poll.interval.ms",
-             .reference = "ConsumerCoordinator.commitOffsetsSync, onJoinPrepare and "
-                          "OffsetCommitResponseHandler, "
-                          "which retry after UNKNOWN_TOPIC_OR_PARTITION",
+             .summary =
+                 "A member commits an offset of a deleted topic, for example when it gives "
+                 "up its partitions. commitSync() retries until default.api.timeout.ms has "
+                 "passed. Meanwhile, the member reads no other topic, and its group cannot "
+                 "finish a rebalance. The automatic commit before a rebalance is retried in "
+                 "the same way, for up to max.poll.interval.ms. A producer retries the offsets "
+                 "of a transaction without any limit",
+             .reference =
+                 "ConsumerCoordinator.commitOffsetsSync, onJoinPrepare and "
+                 "OffsetCommitResponseHandler, and TransactionManager.TxnOffsetCommitHandler, "
+                 "which retry after UNKNOWN_TOPIC_OR_PARTITION",
              .versions = "4.4",
              .workaround = "give commitSync() a short timeout, or unsubscribe from a topic before "
                            "it is deleted",

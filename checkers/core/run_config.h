@@ -237,8 +237,7 @@ struct RunConfig {
     std::uint16_t controller_port = 0;  // The port on which each voter serves as a controller.
     std::vector<ServiceLimit> limits = {};
     /// Returns the value of any setting as it would appear in a properties file, or an empty string
-    /// if the setting has no value. `name` is the name of the topic or client. Only explanations
-    /// and the checks in explain/sufficiency/ use this function.
+    /// if the setting has no value. `name` is the name of the topic or client.
     std::function<std::string(KeyOwner owner, std::string_view name, std::string_view key)>
         value_of = [](KeyOwner, std::string_view, std::string_view) { return std::string(); };
 

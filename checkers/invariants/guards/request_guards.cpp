@@ -118,7 +118,8 @@ void RequestGuards::on_state(const States& event) {
         learn(event, kMember, fmt::format("{} of {}", member->member, member->group),
               member->generation);
     } else if (const auto* state = event.as<TransactionStateChanged>()) {
-        // Once the next transaction has begun, the old epoch cannot be that of a retry.
+        // A retried request may have the previous epoch, but only until the next transaction
+        // begins.
         learn(event, kProducer, std::to_string(state->producer_id), state->producer_epoch)
             .of_retry = state->producer_epoch - (state->to == "Ongoing" ? 0 : 1);
     } else if (event.as<CoordinatorLoaded>() || event.as<CoordinatorUnloaded>()) {

@@ -385,8 +385,8 @@ void TimeoutChecker::on_transaction(const CoordinatorFacts& event, Duties& dutie
         if (!goes_on) transaction.began.reset();
         transaction.pending.reset();
         if (changed->to != "Ongoing" || (goes_on && !transaction.began)) return;
-        // To end a transaction in the last epoch, the coordinator needs a new producer id. It may
-        // have to wait for the controller to allocate one, for an unlimited time.
+        // If the producer has used up its epochs, the coordinator needs a new producer id before it
+        // can end the transaction. It gets ids from the controller, so the wait has no time limit.
         // Source: Kafka, TransactionCoordinator.endTransaction.
         if (changed->producer_epoch >= kLastProducerEpoch) return;
         transaction.pending = changed->written_at;

@@ -127,6 +127,11 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
         }
         if (outcomes.empty() && !trouble.empty()) outcomes.push_back({"skipped", trouble});
     }
+    for (const auto& [reason, open] : result.open) {
+        const std::string message =
+            fmt::format("{} of {} runs could not be fully checked", open.runs, result.runs);
+        suite.cases.push_back({reason, {{"skipped", message, "", open.why}}});
+    }
     if (!trouble.empty()) suite.cases.push_back({"hunt", {{"error", trouble}}});
     return to_junit(suite);
 }

@@ -33,7 +33,8 @@ struct JunitSuite {
 std::string to_junit(const JunitSuite& suite);
 
 /// Returns the JUnit file for a hunt. It has one test case for each guarantee, and the test cases
-/// "crash" and "determinism".
+/// "crash" and "determinism". Each reason why runs could not be fully checked adds a skipped test
+/// case, such as "undecided: order.key".
 ///
 /// `trouble` is normally empty. It describes a problem of the hunt itself, for example that the
 /// hunt was killed. If `trouble` is set, the file gets an additional test case named "hunt" with

@@ -44,15 +44,23 @@ TEST(HuntJson, is_refused_with_the_name_of_the_file) {
 TEST(JUnit, has_a_test_for_each_property) {
     const std::string xml =
         to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa", "");
-    EXPECT_NE(xml.find(R"(tests="4" failures="1" errors="0" skipped="0")"), std::string::npos);
+    EXPECT_NE(xml.find(R"(tests="5" failures="1" errors="0" skipped="1")"), std::string::npos);
     EXPECT_NE(xml.find(R"(<failure message="x" type="order.key-12345678">)"), std::string::npos);
     EXPECT_NE(xml.find(R"(<property name="seed" value="0x2a" />)"), std::string::npos);
+}
+
+TEST(JUnit, has_a_skipped_test_for_undecided_runs) {
+    const std::string xml = to_junit(result_with("x"), {}, "1f3c9aa", "");
+    EXPECT_NE(xml.find(R"(name="undecided: order.key">)"), std::string::npos);
+    EXPECT_NE(
+        xml.find(R"(<skipped message="2 of 100 runs could not be fully checked">order.key: x<)"),
+        std::string::npos);
 }
 
 TEST(JUnit, skips_what_has_not_failed_while_the_hunt_runs) {
     const std::string xml = to_junit(result_with("x"), {"order.key", "order.partition"}, "1f3c9aa",
                                      "the hunt has not ended");
-    EXPECT_NE(xml.find(R"(tests="5" failures="1" errors="1" skipped="3")"), std::string::npos);
+    EXPECT_NE(xml.find(R"(tests="6" failures="1" errors="1" skipped="4")"), std::string::npos);
 }
 
 TEST(JUnit, has_only_characters_of_xml) {

@@ -45,6 +45,9 @@ std::string reason_unknown(Scope scope, std::string_view key) {
 }  // namespace
 
 bool matches(std::string_view pattern, std::string_view name) {
+    // Each run compares thousands of pairs. Most of them differ in the first character.
+    const bool starts_with_letter = !pattern.empty() && pattern[0] >= 'a' && pattern[0] <= 'z';
+    if (starts_with_letter && !name.starts_with(pattern[0])) return false;
     return fnmatch(std::string(pattern).c_str(), std::string(name).c_str(), FNM_NOESCAPE) == 0;
 }
 

@@ -71,6 +71,7 @@ private:
     const Features& features_;
     Draws draws_;
     Scenario& scenario_;
+    const std::vector<std::string> apis_;  // The APIs that the scenario uses.
     std::array<Stage, 3> stages_;
     std::vector<std::vector<const Step*>> steps_;  // The possible steps, one list for each Log.
     std::int32_t partitions_;                      // The number of partitions of the first topic.
@@ -82,6 +83,7 @@ RaceDrawer::RaceDrawer(const Features& features, Draws draws, Scenario& scenario
     : features_(features),
       draws_(draws),
       scenario_(scenario),
+      apis_(format::apis_of(scenario)),
       partitions_(scenario.topics.front().partitions) {
     // With one partition, each internal topic has a single coordinator that the races can move.
     for (auto& [key, value] : scenario.cluster.config) {
@@ -105,7 +107,7 @@ RaceDrawer::RaceDrawer(const Features& features, Draws draws, Scenario& scenario
 }
 
 bool RaceDrawer::is_possible(const Step& step) const {
-    if (!step.point) return std::ranges::count(format::apis_of(scenario_), step.api) > 0;
+    if (!step.point) return std::ranges::count(apis_, step.api) > 0;
     const auto points = format::delay_points_of(
         scenario_.cluster,
         {features_.compaction, features_.has_groups(), features_.has_transactions()});

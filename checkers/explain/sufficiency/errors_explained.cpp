@@ -25,7 +25,8 @@ enum ErrorGround : unsigned {
 };
 constexpr std::string_view kNamesOfGrounds[] = {
     "damaged or lost data",
-    "another start with the same transactional.id, or a transaction that was due to time out",
+    "another start with the same transactional.id, a transaction that was due to time out, or a "
+    "refusal by a replaced coordinator",
     "a fault that can delay or repeat a request",
     "an expired transactional.id",
     "a fault",
@@ -59,6 +60,9 @@ unsigned grounds_of_fault(const model::FaultBegan& fault) {
 }  // namespace
 
 void ErrorsExplained::on_event(const Events& event) {
+    if (event.as<model::MessageSent>() || event.as<model::TransactionCoordinatorLoaded>() ||
+        event.as<model::TransactionCoordinatorUnloaded>())
+        return on_coordinator(event);
     if (const auto* fault = event.as<model::FaultBegan>()) grounds_ |= grounds_of_fault(*fault);
     if (event.as<model::AnswerInvented>() || event.as<sim::FrameCorrupted>()) grounds_ |= kByDamage;
     if (const auto* changed = event.as<model::TransactionStateChanged>())
@@ -103,6 +107,31 @@ void ErrorsExplained::on_transaction(const model::TransactionStateChanged& fact,
     if (fact.to.starts_with("Complete")) id.open_since.reset();
 }
 
+// A coordinator compares a request with the state in its memory, and does not check that it still
+// leads. A replaced coordinator therefore refuses an id, an epoch or a state from its successor.
+void ErrorsExplained::on_coordinator(const Events& event) {
+    if (!event.emitter) return;
+    const Life broker = life_of(event);
+    if (const auto* loaded = event.as<model::TransactionCoordinatorLoaded>()) {
+        const std::string log(loaded->partition);
+        loaded_[{broker, log}] = loaded->coordinator_epoch;
+        if (newest_[log] < loaded->coordinator_epoch) newest_[log] = loaded->coordinator_epoch;
+    } else if (const auto* unloaded = event.as<model::TransactionCoordinatorUnloaded>()) {
+        const std::string log(unloaded->partition);
+        const auto own = loaded_.find({broker, log});
+        if (own != loaded_.end() && own->second == newest_[log]) loaded_.erase(own);
+    } else if (const auto* sent = event.as<model::MessageSent>(); sent->error) {
+        if (!sent->api.ends_with("Txn") && sent->api != "InitProducerId") return;
+        const auto is_fencing = [&](const auto& row) {
+            return (row.second & kByFencing) && row.first.find(*sent->error) != row.first.npos;
+        };
+        if (std::ranges::none_of(kGroundsOfErrors, is_fencing)) return;
+        for (const auto& [key, epoch] : loaded_) {
+            if (key.first == broker && epoch < newest_[key.second]) outdated_refusal_ = event.id;
+        }
+    }
+}
+
 unsigned ErrorsExplained::grounds_of(const std::string& client) const {
     unsigned grounds = grounds_ | kByNothing;
     if (timed_out_.contains(client)) grounds |= kByTimeout;
@@ -122,7 +151,7 @@ unsigned ErrorsExplained::grounds_of(const std::string& client) const {
     const std::vector<sim::EventId>& starts = id->second.starts;
     const sim::EventId started = started_.at(client);
     if (starts.end() - std::ranges::lower_bound(starts, started) > 1 ||
-        id->second.timed_out > started)
+        id->second.timed_out > started || outdated_refusal_ > started)
         grounds |= kByFencing;
     // Below transaction.version 2, a coordinator fences the producer even if it cannot write the
     // abort. No event shows that, so it is enough that the coordinator had a reason.

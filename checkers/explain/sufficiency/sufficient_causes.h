@@ -5,8 +5,10 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "checkers/core/life.h"
 #include "checkers/explain/impact/client_errors.h"
 #include "checkers/explain/impact/client_outages.h"
 #include "checkers/explain/sufficiency/disturbances.h"
@@ -18,9 +20,11 @@ namespace assize::checkers {
 /// that can lead to that kind of error. Source: docs/kafka/invariants.md#fatal-errors.
 class ErrorsExplained {
 public:
-    using Events = EventOf<model::RequestTimedOut, sim::ProcessStarted, sim::FrameCorrupted,
-                           model::FaultBegan, model::AnswerInvented, model::TransactionStateChanged,
-                           model::ProducerFailed, model::CallFailed>;
+    using Events =
+        EventOf<model::RequestTimedOut, sim::ProcessStarted, sim::FrameCorrupted, model::FaultBegan,
+                model::AnswerInvented, model::TransactionStateChanged,
+                model::TransactionCoordinatorLoaded, model::TransactionCoordinatorUnloaded,
+                model::MessageSent, model::ProducerFailed, model::CallFailed>;
 
     /// Requires: `run` outlives this object, and receives each event first.
     explicit ErrorsExplained(const RunState& run) : run_(run) {}
@@ -47,6 +51,7 @@ private:
     };
 
     void on_transaction(const model::TransactionStateChanged& fact, const Events& event);
+    void on_coordinator(const Events& event);
     unsigned grounds_of(const std::string& client) const;
 
     const RunState& run_;
@@ -54,6 +59,12 @@ private:
     std::map<std::string, sim::EventId> started_;  // The last start of each process.
     std::set<std::string> timed_out_;              // The clients that gave up a request.
     std::map<std::string, TransactionalId> ids_;
+    /// The newest coordinator epoch of each partition of __transaction_state.
+    std::map<std::string, std::int32_t> newest_;
+    /// The epoch that each broker has loaded. The entry of a broker that resigns only after it was
+    /// replaced remains, because its responses may still wait to be sent.
+    std::map<std::pair<Life, std::string>, std::int32_t> loaded_;
+    sim::EventId outdated_refusal_{0};  // The last refusal by a replaced coordinator.
     std::vector<Unexplained> unexplained_;
 };
 

@@ -255,6 +255,26 @@ TEST(ErrorsExplained, a_second_start_fences_a_producer) {
     EXPECT_EQ(trial.failed(), "");
 }
 
+TEST(ErrorsExplained, a_coordinator_fences_a_producer_without_a_rival_only_if_it_was_replaced) {
+    for (const bool is_replaced : {false, true}) {
+        CalmTrial trial;
+        trial.tell("broker-1",
+                   model::TransactionCoordinatorLoaded{"__transaction_state-0", 0, 0, 0});
+        trial.tell("broker-2",
+                   model::TransactionCoordinatorLoaded{"__transaction_state-0", 1, 0, 0});
+        trial.change_transaction("Empty", "its producer started");
+        trial.tell(is_replaced ? "broker-1" : "broker-2",
+                   model::MessageSent{.api = "AddPartitionsToTxn",
+                                      .side = model::MessageSide::kResponse,
+                                      .peer = sim::HostId(1),
+                                      .correlation_id = 1,
+                                      .bytes = 40,
+                                      .error = "PRODUCER_FENCED"});
+        trial.fail_producer("PRODUCER_FENCED");
+        EXPECT_EQ(trial.failed().empty(), is_replaced);
+    }
+}
+
 TEST(ErrorsExplained, a_timeout_fences_a_producer_only_if_it_was_due) {
     for (const sim::Duration open : {10_s, 60_s}) {
         CalmTrial trial;

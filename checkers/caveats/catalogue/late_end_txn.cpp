@@ -22,28 +22,57 @@ bool is_of_earlier_transaction(const state::Transactions& transactions,
                        });
 }
 
+/// Returns true if `request`, which arrived before the transaction was open, must have waited in
+/// the broker until `decision`. A request without a response may also have been handled long ago,
+/// so it counts only if no request that arrived since accounts for the decision.
+bool has_waited_for(const TransactionRequests::Decision& decision, const state::EndRequest& request,
+                    const state::Transactions& transactions) {
+    using enum state::Transaction::End;
+    const std::vector<state::Transaction>& all = transactions.all();
+    const state::Transaction& own = all[request.transaction];
+    std::uint32_t current = request.transaction;
+    for (std::uint32_t i = current; i < all.size() && all[i].began < decision.event; ++i) {
+        if (all[i].id == own.id) current = i;
+    }
+    if (all[current].producer_id != own.producer_id ||
+        all[current].producer_epoch != own.producer_epoch)
+        return false;
+    const bool is_asked = all[current].asked == (decision.commit ? kCommit : kAbort);
+    return std::ranges::none_of(transactions.end_requests(), [&](const state::EndRequest& each) {
+        if (each.transaction == state::kNoNumber || !each.is_in_broker_at(decision.event))
+            return false;
+        if (each.transaction == current) return is_asked;
+        return all[each.transaction].id == own.id && decision.ongoing_since < each.received;
+    });
+}
+
 /// Finds transactions that were ended by a late EndTxn request from an earlier transaction. The
-/// coordinator obeys the first EndTxn request that arrives during a transaction.
+/// coordinator obeys the first EndTxn request that it handles during a transaction. The request can
+/// be delayed in the network or in the broker.
 void observe_late_end_txn(Observation& seen) {
     const state::Transactions& transactions = seen.ledger().transactions();
     for (const TransactionRequests::Decision& decision :
          seen.trackers().transaction_requests.decisions) {
         for (const state::EndRequest& request : transactions.end_requests()) {
             if (request.transaction == state::kNoNumber ||
-                request.received < decision.ongoing_since || decision.event < request.received ||
+                !request.is_in_broker_at(decision.event) ||
                 seen.ledger().word(transactions.all()[request.transaction].id) !=
                     decision.transactional_id ||
                 !is_of_earlier_transaction(transactions, request, decision.event))
                 continue;
+            const bool is_early = request.received < decision.ongoing_since;
+            if (is_early && !has_waited_for(decision, request, transactions)) continue;
+            const sim::EventId handled = is_early ? decision.event : request.received;
             add_broken_transactions(
                 seen, decision.transactional_id, decision.event, decision.event,
-                {request.received,
+                {handled,
                  fmt::format(
                      "with transaction.version={}, an EndTxn request from the producer with "
                      "transactional.id {} arrived late and ended that producer's next transaction",
                      seen.setup().transaction_version, decision.transactional_id),
                  {{request.sent, "the EndTxn of an earlier transaction"},
-                  {request.received, "it arrives late, and ends this one"}}});
+                  {handled, is_early ? "it is handled late, and ends this one"
+                                     : "it arrives late, and ends this one"}}});
         }
     }
 }

@@ -22,6 +22,7 @@ public:
         std::string transactional_id;
         sim::EventId ongoing_since;
         sim::EventId event;
+        bool commit;
     };
     struct PendingOffset {
         std::string group;
@@ -42,7 +43,7 @@ public:
         sim::EventId& since = ongoing_since_.try_emplace(id, event.id).first->second;
         if (changed.to == "Ongoing" && changed.from != "Ongoing") since = event.id;
         if (changed.reason == model::kEndedByProducerReason)
-            decisions.push_back({id, since, event.id});
+            decisions.push_back({id, since, event.id, changed.to == "PrepareCommit"});
     }
 
     std::vector<Decision> decisions;

@@ -56,7 +56,13 @@ void Transactions::on(const model::TransactionEnded& fact, const sim::Event& eve
 }
 
 void Transactions::on(const model::MessageSent& fact, const sim::Event& event) {
-    if (fact.side != model::MessageSide::kRequest || fact.api != kEndTxn) return;
+    if (fact.api != kEndTxn) return;
+    if (fact.side != model::MessageSide::kRequest) {
+        if (!fact.answers) return;
+        if (const auto request = under_way_.extract(*fact.answers))
+            requests_[request.mapped()].answered = event.id;
+        return;
+    }
     if (!event.emitter || !event.about.message) return;
     under_way_[*event.about.message] = static_cast<std::uint32_t>(requests_.size());
     const sim::ProcessId producer = event.emitter->process;
@@ -71,9 +77,7 @@ void Transactions::on(const model::MessageReceived& fact, const sim::Event& even
     if (fact.side != model::MessageSide::kRequest || fact.api != kEndTxn) return;
     if (!event.about.message) return;
     const auto found = under_way_.find(*event.about.message);
-    if (found == under_way_.end()) return;
-    requests_[found->second].received = event.id;
-    under_way_.erase(found);
+    if (found != under_way_.end()) requests_[found->second].received = event.id;
 }
 
 std::uint32_t Transactions::find(const sim::Event& event, std::int64_t number) const {

@@ -41,6 +41,13 @@ struct EndRequest {
     std::uint32_t transaction;  // The producer's most recent transaction, or kNoNumber.
     sim::EventId sent;
     sim::EventId received = kNoEvent;
+    sim::EventId answered = kNoEvent;  // A broker sends no response on a closed connection.
+
+    /// Returns true if a broker had received the request before `event`, and not yet answered it.
+    bool is_in_broker_at(sim::EventId event) const {
+        return received != kNoEvent && received < event &&
+               (answered == kNoEvent || event < answered);
+    }
 };
 
 /// The transactions of all producers, and the requests that end them.
@@ -78,7 +85,7 @@ private:
     /// process creates a new producer, so each number refers to its latest transaction.
     std::map<Session, std::vector<std::uint32_t>> of_session_;
     std::vector<EndRequest> requests_;
-    /// The index in `requests_` of each request that is in flight.
+    /// The index in `requests_` of each request that has not been answered.
     std::map<sim::MessageId, std::uint32_t> under_way_;
 };
 

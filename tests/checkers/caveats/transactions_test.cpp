@@ -16,8 +16,9 @@ RunConfig with_transaction_version(std::int32_t version) {
     return setup;
 }
 
-/// The time at which a second EndTxn of the first transaction arrives.
-enum class Arrival : std::uint8_t { kNever, kBeforeNext, kDuringNext, kAfterDecision };
+/// The time at which a second EndTxn of the first transaction arrives. With kBeforeNext it is
+/// answered at once, and with kWaiting it arrives as early but gets no response.
+enum class Arrival : std::uint8_t { kNever, kBeforeNext, kWaiting, kDuringNext, kAfterDecision };
 
 /// The second transaction is committed after its first record, and aborted after its second.
 std::string atomicity_after_end_request(Arrival arrival, std::int64_t second_epoch = 1) {
@@ -32,6 +33,18 @@ std::string atomicity_after_end_request(Arrival arrival, std::int64_t second_epo
     script.marker(1, true);
     script.begin(2, second_epoch);
     arrive_if(Arrival::kBeforeNext);
+    arrive_if(Arrival::kWaiting);
+    if (arrival == Arrival::kBeforeNext) {
+        script.tell("broker-2",
+                    model::MessageSent{.api = "EndTxn",
+                                       .side = model::MessageSide::kResponse,
+                                       .peer = sim::HostId(1),
+                                       .correlation_id = 1,
+                                       .bytes = 40,
+                                       .error = std::nullopt,
+                                       .answers = sim::MessageId(1)},
+                    {});
+    }
     script.state({"CompleteCommit", "Ongoing"});
     script.put(1, 2);
     arrive_if(Arrival::kDuringNext);
@@ -47,6 +60,7 @@ std::string atomicity_after_end_request(Arrival arrival, std::int64_t second_epo
 
 TEST(TransactionCaveats, only_a_late_end_txn_that_decided_it_explains_a_torn_transaction) {
     EXPECT_EQ(atomicity_after_end_request(Arrival::kDuringNext), "violated* late-end-txn");
+    EXPECT_EQ(atomicity_after_end_request(Arrival::kWaiting), "violated* late-end-txn");
     for (const Arrival arrival : {Arrival::kNever, Arrival::kBeforeNext, Arrival::kAfterDecision}) {
         EXPECT_EQ(atomicity_after_end_request(arrival), "violated*");
     }

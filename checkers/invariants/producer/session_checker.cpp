@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace assize::checkers {
 
 namespace {
@@ -19,13 +21,13 @@ void SessionChecker::on_event(const Events& event) {
     if (const auto* sent = event.as<model::ProducerBatchSent>()) {
         if (sent->producer_id) begin(*sent, event);
     } else if (const auto* told = event.as<model::ProducerBatchAcknowledged>()) {
-        end(told->partition, event);
+        end(told->partition, told->batch, event);
     } else if (const auto* retried = event.as<model::ProducerBatchRetried>()) {
-        end(retried->partition, event);
+        end(retried->partition, retried->batch, event);
     } else if (const auto* failed = event.as<model::ProducerBatchFailed>()) {
-        end(failed->partition, event);
+        end(failed->partition, failed->batch, event);
     } else if (const auto* split = event.as<model::ProducerBatchSplit>()) {
-        end(split->partition, event);
+        end(split->partition, split->batch, event);
     } else if (const auto* obtained = event.as<model::ProducerIdObtained>()) {
         on(*obtained, event);
     }
@@ -45,23 +47,22 @@ void SessionChecker::on(const model::ProducerIdObtained& fact, const sim::Event&
 void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Event& event) {
     InFlight& all = under_way_[session_of(event)];
     auto found = all.find(fact.partition);
-    if (found == all.end()) {
-        found = all.emplace(std::string(fact.partition), ToLeader{fact.broker.value()}).first;
-    }
+    if (found == all.end()) found = all.emplace(std::string(fact.partition), ToLeader()).first;
     ToLeader& known = found->second;
-    if (known.broker != fact.broker.value()) known = {.broker = fact.broker.value()};
-    known.batches += 1;
-    if (known.batches <= kBatchesKnownToLogs) return;
+    const std::tuple latest(fact.broker.value(), *fact.producer_id, fact.producer_epoch);
+    if (std::exchange(known.broker_id_and_epoch, latest) != latest) known.batches.clear();
+    if (std::ranges::count(known.batches, fact.batch) == 0) known.batches.push_back(fact.batch);
+    if (std::ssize(known.batches) <= kBatchesKnownToLogs) return;
     violations_.add(Invariant::kAtMostFiveInFlight, about_partition(fact.partition),
                     fmt::format("at most {} batches", kBatchesKnownToLogs),
-                    fmt::format("{} of producer id {}", known.batches, *fact.producer_id));
+                    fmt::format("{} of producer id {}", known.batches.size(), *fact.producer_id));
 }
 
-void SessionChecker::end(std::string_view partition, const sim::Event& event) {
+void SessionChecker::end(std::string_view partition, std::uint64_t batch, const sim::Event& event) {
     const auto session = under_way_.find(session_of(event));
     if (session == under_way_.end()) return;
     const auto found = session->second.find(partition);
-    if (found != session->second.end() && found->second.batches > 0) found->second.batches -= 1;
+    if (found != session->second.end()) std::erase(found->second.batches, batch);
 }
 
 }  // namespace assize::checkers

@@ -2,9 +2,12 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/violation.h"
@@ -32,17 +35,19 @@ private:
         Session session;
         sim::EventId event;
     };
-    /// The broker that received the producer's latest batch for a partition, and the number of that
-    /// partition's batches in flight to this broker.
+    /// The batches of a partition that are in flight with the same broker, producer id and epoch
+    /// as the latest batch. We keep their numbers, because sends and outcomes do not come in pairs.
+    /// A batch that finds no connection is sent again without an outcome, and a batch can expire
+    /// without having been sent.
     struct ToLeader {
-        std::int32_t broker;
-        std::int32_t batches = 0;
+        std::tuple<std::int32_t, std::int64_t, std::optional<std::int64_t>> broker_id_and_epoch;
+        std::vector<std::uint64_t> batches;
     };
     using InFlight = std::map<std::string, ToLeader, std::less<>>;  // By partition.
 
     void on(const model::ProducerIdObtained& fact, const sim::Event& event);
     void begin(const model::ProducerBatchSent& fact, const sim::Event& event);
-    void end(std::string_view partition, const sim::Event& event);
+    void end(std::string_view partition, std::uint64_t batch, const sim::Event& event);
 
     Violations& violations_;
     std::map<std::pair<std::int64_t, std::int64_t>, Owner> owners_;  // By producer id and epoch.

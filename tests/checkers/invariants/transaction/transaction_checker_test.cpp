@@ -547,5 +547,16 @@ TEST_F(TransactionCheckerTest, rejects_a_sixth_batch_in_flight) {
     }
 }
 
+TEST_F(TransactionCheckerTest, counts_each_batch_in_flight_once_and_until_its_own_outcome) {
+    const auto send = [&](std::uint64_t batch) {
+        told.tell(1, ProducerBatchSent{"orders-0", batch, BrokerId(1), 1, 1, 1, -1, 7});
+    };
+    for (const std::uint64_t batch : {1U, 1U, 2U, 3U, 4U, 5U}) send(batch);
+    EXPECT_EQ(violated(), "");
+    told.tell(1, model::ProducerBatchFailed{"orders-0", 9, 1, "REQUEST_TIMED_OUT", false});
+    send(6);
+    EXPECT_EQ(violated(), "at_most_five_in_flight");
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -20,12 +20,12 @@ bool is_within_limits(const CaveatInfo& caveat) {
 // clang-format off
 constexpr auto kAnomalyNames = std::to_array<std::string_view>({
     "lost-write", "duplicate-write", "reordered-write", "misplaced-write", "inconsistent-offsets",
-    "unexpected-read", "poll-skip", "nonmonotonic-poll", "torn-transaction", "aborted-read",
-    "uncommitted-read", "unstable-read", "repeated-processing", "skipped-processing",
-    "wrong-result", "commit-regression", "stale-offset-fetch", "two-owners", "late-send",
-    "no-recovery", "consumer-behind", "unstable-group", "open-transaction", "broken-quota",
-    "wrong-access", "stale-access", "lost-metadata", "local-invariant", "role-invariant",
-    "replica-invariant", "transaction-invariant", "unverified-write"});
+    "unexpected-read", "denied-write", "wrong-partition", "poll-skip", "nonmonotonic-poll",
+    "torn-transaction", "aborted-read", "uncommitted-read", "unstable-read", "repeated-processing",
+    "skipped-processing", "wrong-result", "commit-regression", "stale-offset-fetch", "two-owners",
+    "late-send", "no-recovery", "consumer-behind", "unstable-group", "open-transaction",
+    "broken-quota", "wrong-access", "stale-access", "lost-metadata", "local-invariant",
+    "role-invariant", "replica-invariant", "transaction-invariant", "unverified-write"});
 // clang-format on
 static_assert(kAnomalyNames.size() == static_cast<std::size_t>(Anomaly::kUnverifiedWrite) + 1);
 

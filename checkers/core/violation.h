@@ -19,9 +19,11 @@ enum class Anomaly : std::uint8_t {
     kReorderedWrite,       // A record is stored after a record that was sent later.
     kMisplacedWrite,       // Records with the same key are in two partitions.
     kInconsistentOffsets,  // Two clients saw different records at the same offset.
-    kUnexpectedRead,  // A record exists although it was never sent, or its send definitely failed.
-    kPollSkip,        // A consumer skipped a record.
-    kNonmonotonicPoll,  // A consumer went back to an earlier offset.
+    kUnexpectedRead,       // A consumer read a key or a value that was never sent.
+    kDeniedWrite,          // A record exists although its send definitely failed.
+    kWrongPartition,       // A record was read from a partition that it was not sent to.
+    kPollSkip,             // A consumer skipped a record.
+    kNonmonotonicPoll,     // A consumer went back to an earlier offset.
     /// A transaction took effect only in part, or its outcome differs from what its producer was
     /// told.
     kTornTransaction,

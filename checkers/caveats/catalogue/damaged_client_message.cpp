@@ -1,5 +1,6 @@
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/transactions.h"
+#include "checkers/properties/ledger_property.h"
 
 namespace assize::checkers {
 
@@ -30,13 +31,30 @@ void add_throttled_sends(Observation& seen, const std::string& producer, const C
         seen.add({Anomaly::kLateSend}, {.partition = partition, .client = producer}, cause);
 }
 
+/// The checksum does not cover the error code in a Produce response, or the partition that the code
+/// belongs to. A send that was waiting for its outcome can therefore fail although it was written.
+void add_denied_sends(Observation& seen, const std::string& producer, const Cause& cause) {
+    if (!seen.wants({Anomaly::kDeniedWrite})) return;
+    const state::Ledger& ledger = seen.ledger();
+    ledger.sends().for_each([&](state::SendRef ref) {
+        const state::Send send = ledger.sends().at(ref);
+        const bool was_waiting = send.invoked < cause.event && cause.event < send.ended;
+        if (!send.failed() || !was_waiting || producer_of(ledger, ref) != producer) return;
+        ledger.record_index().for_each_location(ref, [&](const state::RecordLocation& each) {
+            seen.add({Anomaly::kDeniedWrite}, scope_of(ledger, ref, each), cause);
+        });
+    });
+}
+
 void observe_damaged_client_message(Observation& seen) {
     const RunConfig& setup = seen.setup();
     for (const DamagedMessages::Message& each : seen.trackers().damaged_messages.all()) {
         const std::string& client = setup.is_node(each.sender) ? each.receiver : each.sender;
         if (setup.is_node(client)) continue;
         const Cause cause{each.received_at, to_string(each)};
-        seen.add(Anomalies::all().without({Anomaly::kLateSend}), {.client = client}, cause);
+        seen.add(Anomalies::all().without({Anomaly::kLateSend, Anomaly::kDeniedWrite}),
+                 {.client = client}, cause);
+        if (each.api == "Produce") add_denied_sends(seen, client, cause);
         if (each.receiver == client && setup.producer(client))
             add_throttled_sends(seen, client, cause);
         if (each.api == "Fetch" && each.receiver == client)
@@ -61,7 +79,8 @@ const Caveat kDamagedClientMessage{
              .evidence = Evidence::kDocumented,
              .summary = "Bits flip in a message to or from a client, in a part that no record "
                         "batch checksum covers. The client then writes or reads with a wrong "
-                        "offset, partition or id, or waits for a wrong throttle time",
+                        "offset, partition or id, reports a wrong error, or waits for a wrong "
+                        "throttle time",
              .reference =
                  "Kafka's documentation, Implementation: Record Batch (only batches have a CRC)",
              .versions = "trunk of October 2024",

@@ -81,8 +81,8 @@ const Caveat kDamagedNodeMessage{
              .versions = "trunk of October 2024",
              .workaround = "use TLS between nodes",
              .scenario = "damaged_node_message"},
-    .explains = Anomalies::all().without(
-        {Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant, Anomaly::kLateSend}),
+    .explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kDeniedWrite,
+                                          Anomaly::kLocalInvariant, Anomaly::kLateSend}),
     .observe = observe_damaged_node_message,
     .may_be_unscoped = true};
 

@@ -22,7 +22,7 @@ using InventedError = InventedErrors::Answer;
 constexpr std::string_view kErrorsAfterAppend =
     "DUPLICATE_SEQUENCE_NUMBER KAFKA_STORAGE_ERROR NOT_ENOUGH_REPLICAS_AFTER_APPEND "
     "NOT_LEADER_OR_FOLLOWER REQUEST_TIMED_OUT UNKNOWN_SERVER_ERROR UNKNOWN_TOPIC_OR_PARTITION";
-constexpr Anomalies kOfDeniedWrites{Anomaly::kUnexpectedRead, Anomaly::kDuplicateWrite,
+constexpr Anomalies kOfDeniedWrites{Anomaly::kDeniedWrite, Anomaly::kDuplicateWrite,
                                     Anomaly::kReorderedWrite, Anomaly::kLostWrite,
                                     Anomaly::kInconsistentOffsets};
 constexpr Anomalies kOfFalseResets =
@@ -65,7 +65,7 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
     if (answer.is_retriable && answer.replaced.empty()) return;
     const state::Ledger& ledger = seen.ledger();
     const Anomalies anomalies =
-        answer.is_retriable ? Anomalies{Anomaly::kUnexpectedRead} : kOfDeniedWrites;
+        answer.is_retriable ? Anomalies{Anomaly::kDeniedWrite} : kOfDeniedWrites;
     const Cause cause = cause_in(answer, "although the records were written");
     for_each_waiting_batch(ledger, answer, [&](const state::SentBatch& batch) {
         ledger.sends().for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {

@@ -120,8 +120,9 @@ Findings check_no_phantom(const RunState& run) {
     const auto& read_spans = ledger.read_spans();
     Findings findings{.property = Property::kNoPhantom, .was_tested = read_spans.delivered() > 0};
     findings.exposure["delivered"] = read_spans.delivered();
-    const auto add = [&](const auto& found, const RecordLocation& location, sim::EventId at) {
-        findings.violations.push_back({.anomaly = Anomaly::kUnexpectedRead,
+    const auto add = [&](Anomaly anomaly, const auto& found, const RecordLocation& location,
+                         sim::EventId at) {
+        findings.violations.push_back({.anomaly = anomaly,
                                        .scope = scope_of(ledger, found.send, location),
                                        .at = at,
                                        .describe = [&ledger, found](PropertyVerdict& verdict) {
@@ -129,7 +130,10 @@ Findings check_no_phantom(const RunState& run) {
                                        }});
     };
     for (const Phantom& each : read_spans.phantoms()) {
-        add(each, {.partition = each.partition, .offset = each.offset}, each.event);
+        const bool is_intact = each.kind == Phantom::Kind::kOtherPartition;
+        add(is_intact ? Anomaly::kWrongPartition : Anomaly::kUnexpectedRead, each,
+            {.partition = each.partition, .offset = each.offset}, each.event);
+        findings.violations.back().scope.peer = read_spans.reader_name(each.reader);
     }
     // The ledger stores only the first few phantom records, so we add the number of the other
     // phantom records to the last violation.
@@ -138,7 +142,7 @@ Findings check_no_phantom(const RunState& run) {
             read_spans.phantom_count() - std::ssize(findings.violations);
     }
     for (const FalseFailure& each : find_false_failures(ledger))
-        add(each, each.location, run.last_event());
+        add(Anomaly::kDeniedWrite, each, each.location, run.last_event());
     return findings;
 }
 

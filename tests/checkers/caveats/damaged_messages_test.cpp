@@ -97,6 +97,37 @@ TEST(DamagedMessage, explains_a_record_at_a_second_offset_only_for_its_receiver)
     EXPECT_EQ(duplicate_after_damage_for("consumer-2"), "violated*");
 }
 
+/// Record 0 is written and read, but its send fails.
+std::string denial_after_damage(const char* receiver, const char* api, bool is_waiting = true) {
+    ToldTrial trial;
+    trial.begin();
+    if (!is_waiting) trial.damage_message("broker-1", receiver, api);
+    trial.invoke(0);
+    trial.append(1, 0, 0);
+    for (const std::int32_t follower : {2, 3}) trial.copy(follower, 0, 0);
+    trial.high_watermark(1, 1);
+    if (is_waiting) trial.damage_message("broker-1", receiver, api);
+    trial.end_send(0, std::nullopt, model::SendOutcome::kFail, "INVALID_TIMESTAMP");
+    trial.read({0}, 1);
+    return trial.status(Property::kNoPhantom);
+}
+
+TEST(DamagedMessage, explains_a_false_failure_only_of_a_send_that_waited_for_it) {
+    EXPECT_EQ(denial_after_damage("producer-1", "Produce"), "violated damaged-client-message");
+    EXPECT_EQ(denial_after_damage("producer-1", "Produce", false), "violated*");
+    EXPECT_EQ(denial_after_damage("producer-1", "Metadata"), "violated*");
+    EXPECT_EQ(denial_after_damage("producer-2", "Produce"), "violated*");
+    EXPECT_EQ(denial_after_damage("broker-2", "Fetch"), "violated*");
+}
+
+TEST(DamagedMessage, can_move_a_record_to_another_partition_but_cannot_change_it) {
+    const Scope read{.partition = "orders-0", .client = "producer-1", .peer = "consumer-1"};
+    ToldTrial trial;
+    trial.damage_message("broker-1", "consumer-1");
+    EXPECT_EQ(trial.caveats(Anomaly::kWrongPartition, read), "damaged-client-message");
+    EXPECT_EQ(trial.caveats(Anomaly::kUnexpectedRead, read), "");
+}
+
 TEST(DamagedMessage, explains_nothing_that_broke_before) {
     ToldTrial trial;
     trial.begin();

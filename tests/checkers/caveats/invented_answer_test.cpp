@@ -62,23 +62,23 @@ std::string caveats_after(const InventedCase& told, Anomaly anomaly, std::int64_
 }
 
 TEST(InventedAnswer, that_denies_a_write_explains_only_the_records_of_that_batch) {
-    EXPECT_EQ(caveats_after({}, Anomaly::kUnexpectedRead), "invented-answer");
+    EXPECT_EQ(caveats_after({}, Anomaly::kDeniedWrite), "invented-answer");
     EXPECT_EQ(caveats_after({}, Anomaly::kDuplicateWrite), "invented-answer");
-    EXPECT_EQ(caveats_after({}, Anomaly::kUnexpectedRead, 1), "");
-    EXPECT_EQ(caveats_after({}, Anomaly::kUnexpectedRead, 0, "producer-2"), "");
+    EXPECT_EQ(caveats_after({}, Anomaly::kDeniedWrite, 1), "");
+    EXPECT_EQ(caveats_after({}, Anomaly::kDeniedWrite, 0, "producer-2"), "");
     EXPECT_EQ(caveats_after({}, Anomaly::kReplicaInvariant), "");
 }
 
 TEST(InventedAnswer, explains_nothing_if_kafka_could_have_given_it_or_it_did_not_arrive) {
-    EXPECT_EQ(caveats_after({.is_written = false}, Anomaly::kUnexpectedRead), "");
-    EXPECT_EQ(caveats_after({.is_received = false}, Anomaly::kUnexpectedRead), "");
-    EXPECT_EQ(caveats_after({"NOT_LEADER_OR_FOLLOWER", true}, Anomaly::kUnexpectedRead), "");
+    EXPECT_EQ(caveats_after({.is_written = false}, Anomaly::kDeniedWrite), "");
+    EXPECT_EQ(caveats_after({.is_received = false}, Anomaly::kDeniedWrite), "");
+    EXPECT_EQ(caveats_after({"NOT_LEADER_OR_FOLLOWER", true}, Anomaly::kDeniedWrite), "");
     EXPECT_EQ(caveats_after({"UNKNOWN_SERVER_ERROR"}, Anomaly::kDuplicateWrite), "");
 }
 
 TEST(InventedAnswer, that_is_retriable_explains_no_duplicate_and_no_loss) {
     const InventedCase told{"NOT_ENOUGH_REPLICAS", true};
-    EXPECT_EQ(caveats_after(told, Anomaly::kUnexpectedRead), "invented-answer");
+    EXPECT_EQ(caveats_after(told, Anomaly::kDeniedWrite), "invented-answer");
     EXPECT_EQ(caveats_after(told, Anomaly::kDuplicateWrite), "");
     EXPECT_EQ(caveats_after(told, Anomaly::kLostWrite), "");
 }

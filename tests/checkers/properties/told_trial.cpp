@@ -180,7 +180,8 @@ void ToldTrial::compact(std::int32_t broker, std::int64_t end) {
     tell_log(broker, log_of(broker).cleaned(end, end - 1));
 }
 
-void ToldTrial::damage_message(std::string_view sender, std::string_view receiver) {
+void ToldTrial::damage_message(std::string_view sender, std::string_view receiver,
+                               std::string_view api) {
     const sim::MessageId message(++messages_);
     const sim::NameId connection =
         trace_.intern(std::string(receiver) + ":40000-" + std::string(sender) + ":9092");
@@ -191,7 +192,7 @@ void ToldTrial::damage_message(std::string_view sender, std::string_view receive
          .subjects = {{"connection", connection, 1, 2}},
          .message = message});
     trace_.emit(now(), emitter(receiver),
-                MessageReceived{.api = "Fetch",
+                MessageReceived{.api = api,
                                 .side = MessageSide::kResponse,
                                 .peer = host(sender),
                                 .correlation_id = 1,

@@ -73,8 +73,9 @@ public:
     /// The broker removes one record from its log below `end`.
     void compact(std::int32_t broker, std::int64_t end);
 
-    /// Bits flip in a Fetch response between two processes, and it is accepted.
-    void damage_message(std::string_view sender, std::string_view receiver);
+    /// Bits flip in a response between two processes, and it is accepted.
+    void damage_message(std::string_view sender, std::string_view receiver,
+                        std::string_view api = "Fetch");
     /// A response is sent and received.
     void respond(std::string_view sender, std::string_view receiver, std::string_view api);
 

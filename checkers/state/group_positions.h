@@ -29,6 +29,12 @@ struct Stretch {
     std::optional<model::PositionReason> set_by() const {
         return turn ? std::optional(turn->reason) : std::nullopt;
     }
+    /// Returns true if the stretch started because the consumer's position was out of range. A
+    /// reset has only one other cause, which is that the consumer had no position.
+    bool follows_out_of_range() const {
+        return set_by() == model::PositionReason::kReset &&
+               (turn->had_position || replaces_turn || turn->index > 0);
+    }
     /// Returns the event at which the starting position was determined. The offsets that were
     /// committed at this event are the ones that apply to the stretch.
     sim::EventId decided() const;

@@ -155,11 +155,8 @@ private:
     }
 
     static bool was_moved(const Stretch& stretch) {
-        if (!stretch.turn) return false;
-        const PositionReason reason = stretch.turn->reason;
-        if (reason == PositionReason::kSeek || reason == PositionReason::kTruncation) return true;
-        const bool out_of_range = stretch.replaces_turn || stretch.turn->index > 0;
-        return reason == PositionReason::kReset && out_of_range;
+        return stretch.set_by() == PositionReason::kSeek ||
+               stretch.set_by() == PositionReason::kTruncation || stretch.follows_out_of_range();
     }
 
     void blame_commit(Incident& found, const Stretch& former, const Stretch& later) {

@@ -220,8 +220,8 @@ private:
         if (reason == PositionReason::kSeek || reason == PositionReason::kTruncation) {
             found.kind = CauseKind::kPositionMoved;
         } else if (reason == PositionReason::kReset) {
-            const bool out_of_range = next.replaces_turn || next.turn->index > 0;
-            found.kind = out_of_range ? CauseKind::kOutOfRange : CauseKind::kNoOffset;
+            found.kind =
+                next.follows_out_of_range() ? CauseKind::kOutOfRange : CauseKind::kNoOffset;
             found.written = history_.commits->in_force_at(next.decided());
         } else {
             found.request = request_before(next, found.first);

@@ -224,6 +224,9 @@ struct ReadSpan {
         std::int64_t position;
         model::PositionReason reason;
         sim::Instant at = sim::Instant::origin();
+        /// True if the consumer had a position before. That position can be from an earlier span,
+        /// because a consumer keeps its position when the topic is deleted and created again.
+        bool had_position = false;
     };
     std::vector<Turn> turns = {};
     sim::EventId over = kNoEvent;

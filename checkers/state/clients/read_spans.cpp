@@ -50,7 +50,8 @@ void ReadSpans::on(const model::ConsumerPositionSet& fact, const sim::Event& eve
                                 .event = event.id,
                                 .position = fact.position_after.value(),
                                 .reason = fact.reason,
-                                .at = event.at});
+                                .at = event.at,
+                                .had_position = fact.position_before.has_value()});
 }
 
 void ReadSpans::on(const model::FinalReadEnded& fact, const sim::Event& event) {

@@ -107,6 +107,27 @@ TEST(GroupCaveats, only_a_group_without_an_offset_may_begin_with_the_latest_reco
     EXPECT_EQ(skips_after_reset(true, false), "violated*");
 }
 
+TEST(GroupCaveats, a_reset_of_a_position_is_out_of_range_even_before_the_first_record) {
+    GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, false));
+    script.write(6);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    script.commit("consumer-1", 2);
+    script.die("consumer-1");
+    script.tell(
+        "consumer-2",
+        model::PartitionAssigned{
+            .group = "billing", .partition = "orders-0", .member = "consumer-2", .generation = 2},
+        {});
+    script.tell("consumer-2",
+                model::ConsumerPositionSet{"orders-0", model::Offset(137), model::Offset(5),
+                                           PositionReason::kReset},
+                {});
+    script.work("consumer-2", 5, 6);
+    script.end(6);
+    EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated reset-to-latest");
+}
+
 /// consumer-1 begins at the committed offset 1 and gets nothing.
 std::string wait_at_offset_1(bool by_duration, std::int64_t log_start) {
     RunConfig setup = GroupScript::members(CommitTime::kAfterProcessing, true, false);

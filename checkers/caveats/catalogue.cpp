@@ -10,8 +10,8 @@ namespace {
 constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kAccessRefused,
     &kAcksZeroReconnects, &kAllReplicasLoseData, &kAssignmentSentOnce, &kAssignmentTakenLate,
-    &kAutoCommitSkipsUnvalidatedPosition, &kClockJump, &kCommitAfterLeaving,
-    &kCommitRetriedForDeletedTopic,
+    &kAutoCommitSkipsUnvalidatedPosition, &kClassicMembersMissRebalance, &kClockJump,
+    &kCommitAfterLeaving, &kCommitRetriedForDeletedTopic,
     &kCommitWithoutLeaderEpoch, &kCompactedLogKeepsOneBatch, &kCompactedProducerTruncated,
     &kConsumerRefused,
     &kCooperativeRevocationSkipsCommit, &kCoordinatorLoadsUncommittedState, &kCorruptFile,

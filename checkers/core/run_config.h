@@ -94,6 +94,7 @@ struct MembershipSetup {
     /// next owner of the partition then restores its state without these epochs.
     bool commits_leader_epoch = true;
     bool offsets_in_zookeeper = false;  // offsets.storage
+    bool is_classic = false;  // True if the member is known to use group.protocol=classic.
 
     bool operator==(const MembershipSetup&) const = default;
 };
@@ -200,6 +201,7 @@ struct ClusterSetup {
     /// False if unclean.leader.election.enable is off in the defaults of every node. The internal
     /// topics use these defaults.
     bool may_elect_uncleanly = true;
+    bool downgrades_groups = true;  // group.consumer.migration.policy
 
     /// Returns true if a broker's session expires before the broker sends its next heartbeat.
     bool has_too_rare_heartbeats() const { return heartbeat_interval >= session_timeout; }

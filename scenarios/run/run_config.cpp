@@ -127,7 +127,8 @@ checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) 
             .imbalance_check_interval = broker.leader_imbalance_check_interval,
             .transaction_max_timeout = broker.transaction_max_timeout,
             .offsets_retention = broker.offsets_retention,
-            .may_elect_uncleanly = broker.unclean_leader_election_enable};
+            .may_elect_uncleanly = broker.unclean_leader_election_enable,
+            .downgrades_groups = may_downgrade(broker.group_consumer_migration_policy)};
 }
 
 checkers::CommitTime commit_time(Commits commits) {
@@ -179,15 +180,16 @@ checkers::MembershipSetup membership_setup(const std::string& group, sim::Durati
     const auto is_cooperative = [](model::config::Assignor assignor) {
         return assignor == model::config::Assignor::kCooperativeSticky;
     };
-    return {.group = group,
-            .session_timeout = session_timeout(config, broker),
-            .max_poll_interval = config.max_poll_interval,
-            .processing = processing,
-            .longest_processing = processing * config.max_poll_records,
-            .metadata_max_age = config.metadata_max_age,
-            .is_session_timeout_valid = is_session_timeout_valid(config, broker),
-            .is_cooperative =
-                std::ranges::all_of(config.partition_assignment_strategy, is_cooperative)};
+    return {
+        .group = group,
+        .session_timeout = session_timeout(config, broker),
+        .max_poll_interval = config.max_poll_interval,
+        .processing = processing,
+        .longest_processing = processing * config.max_poll_records,
+        .metadata_max_age = config.metadata_max_age,
+        .is_session_timeout_valid = is_session_timeout_valid(config, broker),
+        .is_cooperative = std::ranges::all_of(config.partition_assignment_strategy, is_cooperative),
+        .is_classic = config.group_protocol == model::config::GroupProtocol::kClassic};
 }
 
 checkers::ConsumerSetup consumer_setup(const Plan& plan, const ConsumerPlan& consumer,

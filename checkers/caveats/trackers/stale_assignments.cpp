@@ -42,13 +42,17 @@ void StaleAssignments::on_event(const Events& event) {
         const auto is_deleted = [&](const std::string& each) {
             return topic_of(each) == deleted->topic;
         };
-        for (auto& [id, group] : groups_) std::erase_if(group.added, is_deleted);
+        for (auto& [id, group] : groups_) {
+            std::erase_if(group.added, is_deleted);
+            std::erase_if(group.never_assigned, is_deleted);
+        }
     } else if (const auto* partition = event.as<model::PartitionChanged>()) {
         const bool is_new = partition->partition_epoch == 0 && !partition->topic.starts_with("__");
         if (!is_new) return;
         for (auto& [id, group] : groups_) {
             group.has_new_partitions = true;
             group.added.insert(label_in(*partition));
+            group.never_assigned.insert(label_in(*partition));
             if (group.is_returning) group.has_skipped_assignment = true;
         }
     }
@@ -56,7 +60,11 @@ void StaleAssignments::on_event(const Events& event) {
 
 void StaleAssignments::on(const model::MemberAssigned& fact) {
     Group& group = groups_[std::string(fact.group)];
-    if (!group.is_classic || fact.coordinator_epoch < group.coordinator_epoch) return;
+    if (fact.coordinator_epoch < group.coordinator_epoch) return;
+    if (!group.never_assigned.empty()) {
+        for (const std::string& each : names_in(fact.partitions)) group.never_assigned.erase(each);
+    }
+    if (!group.is_classic) return;
     if (std::exchange(group.assigned_by, fact.coordinator_epoch) != fact.coordinator_epoch) {
         group.assigned.clear();
     }

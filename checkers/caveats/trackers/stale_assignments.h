@@ -30,6 +30,8 @@ public:
         bool has_new_partitions = false;
         /// All partitions that were added. They may still be missing from a later assignment.
         std::set<std::string, std::less<>> added = {};
+        /// The partitions in `added` that no member has been assigned yet.
+        std::set<std::string, std::less<>> never_assigned = {};
         /// True if a static member rejoined without a rebalance after partitions were added
         /// (KIP-814).
         bool has_skipped_assignment = false;

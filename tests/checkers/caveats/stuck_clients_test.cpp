@@ -250,6 +250,31 @@ void change_billing(ToldTrial& trial, std::string_view protocol, std::string_vie
                model::GroupStateChanged{"billing", protocol, 0, "", to, generation, 1, "test"});
 }
 
+/// The group "billing" uses KIP-848 and is in the state `to`. Then a partition may be added.
+std::string caveats_of_upgraded(std::string_view to, bool is_classic, bool downgrades,
+                                bool adds_partition = false) {
+    RunConfig setup = with_member({.group = "", .is_classic = is_classic});
+    setup.consumers.front().topics = {"orders"};
+    setup.cluster.downgrades_groups = downgrades;
+    ToldTrial trial(std::move(setup));
+    trial.begin();
+    change_billing(trial, "consumer", to);
+    model::PartitionChanged added{};
+    added.topic = "orders";
+    added.topic_id = ToldTrial::kTopicId;
+    added.partition = 1;
+    if (adds_partition) trial.tell("broker-3", added, "orders-1");
+    return trial.caveats(Anomaly::kUnstableGroup, {.group = "billing"});
+}
+
+TEST(StuckClients, an_upgraded_group_misses_a_rebalance_only_if_all_members_are_classic) {
+    EXPECT_EQ(caveats_of_upgraded("Assigning", true, false), "classic-members-miss-rebalance");
+    EXPECT_EQ(caveats_of_upgraded("Stable", true, false, true), "classic-members-miss-rebalance");
+    EXPECT_EQ(caveats_of_upgraded("Reconciling", true, false), "");
+    EXPECT_EQ(caveats_of_upgraded("Assigning", false, false), "");
+    EXPECT_EQ(caveats_of_upgraded("Assigning", true, true), "") << "a downgrade was due";
+}
+
 void replace_static_member(ToldTrial& trial) {
     trial.tell("broker-1", model::GroupMemberRemoved{.group = "billing",
                                                      .member = "old",

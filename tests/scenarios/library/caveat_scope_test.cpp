@@ -229,6 +229,7 @@ const std::vector<Pairing> kPairings{
     {"assignment-sent-once", kAfter, {kStuckGroup}},
     {"assignment-taken-late", kAfter, {kTwoOwners}},
     {"auto-commit-skips-unvalidated-position", kAfter, {kRepeat, kSkip}},
+    {"classic-members-miss-rebalance", kAfter, {kStuckGroup}},
     {"clock-jump", kAfter, {kLoss, kSkip, kStuckGroup}},
     {"commit-after-leaving", kAfter, {kRepeat}},
     {"commit-without-leader-epoch", kAfter, {kRepeat}},

@@ -8,6 +8,7 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/positions.h"
+#include "checkers/caveats/matching/producer_state.h"
 #include "checkers/caveats/matching/stalls.h"
 #include "checkers/caveats/matching/transactions.h"
 #include "checkers/core/field.h"
@@ -22,6 +23,9 @@ using InventedError = InventedErrors::Answer;
 constexpr std::string_view kErrorsAfterAppend =
     "DUPLICATE_SEQUENCE_NUMBER KAFKA_STORAGE_ERROR NOT_ENOUGH_REPLICAS_AFTER_APPEND "
     "NOT_LEADER_OR_FOLLOWER REQUEST_TIMED_OUT UNKNOWN_SERVER_ERROR UNKNOWN_TOPIC_OR_PARTITION";
+/// The Produce errors after which a producer resends its batches with other sequence numbers.
+constexpr std::string_view kRenumberingErrors =
+    "MESSAGE_TOO_LARGE OUT_OF_ORDER_SEQUENCE_NUMBER UNKNOWN_PRODUCER_ID";
 constexpr Anomalies kOfDeniedWrites{Anomaly::kDeniedWrite, Anomaly::kDuplicateWrite,
                                     Anomaly::kReorderedWrite, Anomaly::kLostWrite,
                                     Anomaly::kInconsistentOffsets};
@@ -88,6 +92,28 @@ void add_denied_write(Observation& seen, const InventedError& answer) {
             if (!answer.is_retriable) add_uses_of_send(seen, send, cause);
         });
     });
+}
+
+/// Handles an injected error that made a producer resend its batches in a new epoch. The leader can
+/// append the old attempt of any of these batches until it sees the new epoch, so it does not
+/// matter whether the first copy was written before or after the error.
+/// Source: TransactionManager.canRetry.
+void add_renumbered_batches(Observation& seen, const InventedError& answer) {
+    if (!names_in(kRenumberingErrors).contains(answer.error)) return;
+    const state::Sends& sends = seen.ledger().sends();
+    const auto was_waiting = [&](const state::SentBatch* batch) {
+        return batch && batch->first_sent != state::kNoEvent &&
+               batch->first_sent < answer.received &&
+               sends.producer_name(batch->producer) == answer.client &&
+               seen.ledger().partition_name(batch->partition) == answer.partition;
+    };
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        if (each.first.sent == state::kNoNumber || each.again.written < answer.received) continue;
+        // These are different batches if the producer has split or renumbered the original one.
+        if (was_waiting(&sends.batches()[each.first.sent]) ||
+            was_waiting(sends.batch_of(each.duplicate.send)))
+            seen.add(each.duplicate, cause_in(answer, "so the producer changed to a new epoch"));
+    }
 }
 
 /// Handles an injected DUPLICATE_SEQUENCE_NUMBER, which the producer treats as a success. The send
@@ -184,6 +210,7 @@ void observe_invented_answer(Observation& seen) {
         if (answer.replaced == answer.error) continue;
         if (answer.api == "Produce" && seen.wants(kOfDeniedWrites | kOfBrokenTransactions)) {
             add_denied_write(seen, answer);
+            add_renumbered_batches(seen, answer);
             if (answer.error == "DUPLICATE_SEQUENCE_NUMBER") add_pretended_write(seen, answer);
         } else if (answer.api == "Fetch" && answer.error == "OFFSET_OUT_OF_RANGE") {
             if (seen.wants(kOfFalseResets)) add_false_reset(seen, answer);

@@ -59,6 +59,36 @@ TEST(ProducerCaveats, a_failed_send_explains_only_the_next_epoch_of_its_partitio
     EXPECT_EQ(duplicates_after_failure_in(1, "orders-1"), "violated*");
 }
 
+/// A fault injects `error`. Afterwards send 0 is written in the epochs 1 and 2.
+std::string duplicates_after_injection(std::string_view error, bool is_sent_before = true) {
+    Script script(Script::idempotent());
+    script.identity(7, 1);
+    if (is_sent_before) send_numbered(script, 0, 0);
+    const sim::HostId peer(1);
+    const auto side = model::MessageSide::kResponse;
+    model::AnswerInvented fact{"Produce", error, false, peer, 7};
+    fact.partition = "orders-0";
+    script.tell("broker-1", fact, {});
+    script.tell("broker-1", model::MessageSent{"Produce", side, peer, 7, 50, error}, {},
+                sim::MessageId(1));
+    script.tell("producer-1", model::MessageReceived{"Produce", side, sim::HostId(0), 7, 50}, {},
+                sim::MessageId(1));
+    if (!is_sent_before) send_numbered(script, 0, 0);
+    script.write(1, 0);
+    script.identity(7, 2).again(1);
+    script.write(1, 1);
+    script.ack(1, 1);
+    script.final_read(0, 2, {{0, 0}, {1, 0}});
+    return script.status(Property::kAtMostOnce);
+}
+
+TEST(ProducerCaveats, an_injected_error_explains_the_new_epoch_of_batches_that_were_in_flight) {
+    EXPECT_THAT(duplicates_after_injection("UNKNOWN_PRODUCER_ID"),
+                testing::EndsWith(" invented-answer"));
+    EXPECT_EQ(duplicates_after_injection("UNKNOWN_PRODUCER_ID", false), "violated*");
+    EXPECT_EQ(duplicates_after_injection("NOT_ENOUGH_REPLICAS_AFTER_APPEND"), "violated*");
+}
+
 /// Broker 1 writes send 0 and does not answer. Broker 2 is elected, writes that many later batches,
 /// and refuses the retry of send 0.
 std::string duplicates_after_later_batches(std::int64_t count) {

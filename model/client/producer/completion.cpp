@@ -124,6 +124,7 @@ void Completion::acknowledge(sim::Fiber& fiber, ProducerBatch& batch, const Batc
 void Completion::on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBatch> batch,
                                    wire::ErrorCode error) {
     if (is_leader_change_error(error)) metadata_.request_update();
+    const PartitionQueue& queue = accumulator_.queue(batch->partition());
     if (error == wire::ErrorCode::kMessageTooLarge && batch->record_count() > 1) {
         split(fiber, std::move(batch));
     } else if (can_retry(fiber, *batch, error)) {
@@ -137,6 +138,10 @@ void Completion::on_failed_attempt(sim::Fiber& fiber, std::unique_ptr<ProducerBa
         if (transactions_) transactions_->on_batch_failed(*batch, error, failure);
         fail(fiber, *batch, batch->verdict(error));
     }
+    // The producer may have forgotten the leader while the batch was in flight. It asks for
+    // metadata as long as a batch waits without a leader, whatever the error was.
+    // Source: Kafka, Sender.sendProducerData (unknownLeaderTopics).
+    if (!queue.leader && !queue.batches.empty()) metadata_.request_update();
 }
 
 bool Completion::can_retry(sim::Fiber& fiber, const ProducerBatch& batch,

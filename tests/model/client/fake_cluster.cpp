@@ -174,8 +174,8 @@ wire::MetadataResponse FakeCluster::on_metadata(const wire::MetadataRequest& req
         auto& told = response.topics.emplace_back();
         told.name = asked.name;
         const auto found = topics_.find(*asked.name);
-        if (found == topics_.end()) {
-            told.error_code = wire::ErrorCode::kUnknownTopicOrPartition;
+        if (found == topics_.end() || topic_error) {
+            told.error_code = topic_error.value_or(wire::ErrorCode::kUnknownTopicOrPartition);
             continue;
         }
         told.topic_id = found->second.id;

@@ -87,6 +87,7 @@ public:
     std::deque<Produce> produce_script;             // For the requests to come, in order.
     std::deque<wire::ErrorCode> fetch_script;       // Errors for the fetches to come.
     std::vector<std::size_t> produced_batch_sizes;  // Records in each batch that came.
+    std::optional<wire::ErrorCode> topic_error;     // For all topics in Metadata responses.
     std::size_t produce_requests = 0;
     std::size_t produce_requests_at_once = 0;  // The most that were in flight.
     std::size_t metadata_requests = 0;

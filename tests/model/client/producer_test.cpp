@@ -206,6 +206,29 @@ TEST(Producer, another_leader_is_found) {
     EXPECT_EQ(after, "offset 1");
 }
 
+TEST(Producer, asks_for_a_leader_that_it_forgot_while_the_batch_was_in_flight) {
+    ProducerWorld world;
+    world.cluster.partition("orders", 1).leader = 2;
+    std::string after;
+    world.run(200_s, [&](sim::Fiber& fiber, Producer& producer) {
+        // This leaves an idle connection to broker 2 for the Metadata request.
+        ProducerRecord other = record("a");
+        other.partition = 1;
+        producer.send_and_wait(fiber, other);
+        world.cluster.produce_script = {
+            {.error = wire::ErrorCode::kNotEnoughReplicas, .append = false, .delay = 1_s}};
+        const auto sent = producer.send(fiber, record("b"));
+        ASSERT_TRUE(sent);
+        fiber.sleep(100_ms);
+        world.cluster.topic_error = wire::ErrorCode::kInvalidTopicException;
+        other.topic = "returns";
+        EXPECT_FALSE(producer.send(fiber, other));
+        world.cluster.topic_error.reset();
+        after = text_of(sent->get(fiber));
+    });
+    EXPECT_EQ(after, "offset 0");
+}
+
 TEST(Producer, a_refused_batch_goes_to_the_leader_that_the_refusal_names_at_once) {
     ProducerWorld world;
     sim::Duration took = 0_s;

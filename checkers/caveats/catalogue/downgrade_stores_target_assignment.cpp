@@ -45,7 +45,10 @@ const Caveat kDowngradeStoresTargetAssignment{
              .reference = "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; also "
                           "reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",
-             .workaround = "set group.consumer.migration.policy=upgrade",
+             .workaround = "set group.consumer.migration.policy=upgrade. With this policy, keep a "
+                           "member with group.protocol=consumer in each upgraded group, because "
+                           "the group can otherwise stop rebalancing (see the caveat "
+                           "classic-members-miss-rebalance)",
              .scenario = "downgrade_stores_target_assignment",
              .cause_in = CausePlace::kNodes},
     .explains = kStuckGroup | Anomalies{Anomaly::kTwoOwners},

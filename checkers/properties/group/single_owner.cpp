@@ -31,6 +31,13 @@ void SingleOwner::on_event(const Events& event) {
     } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         note_coordinator(groups_[std::string(stored->group)], process_of(event),
                          stored->coordinator_epoch);
+    } else if (const auto* leader = event.as<model::BecameLeader>()) {
+        const auto log = partition_of(event);
+        for (auto& [id, group] : groups_) {
+            if (!log || trace_.name(*log) != group.log) continue;
+            if (group.former_coordinators.contains(process_of(event)))
+                note_coordinator(group, process_of(event), leader->leader_epoch.value());
+        }
     } else if (const auto* created = event.as<model::TopicCreated>()) {
         on(*created);
     } else if (event.as<sim::ProcessDied>()) {
@@ -111,7 +118,8 @@ void SingleOwner::on(const model::CoordinatorLoaded& fact, const sim::Event& eve
         if (subject.kind != "group") continue;
         Group& group = groups_[std::string(trace_.name(subject.name))];
         note_coordinator(group, process_of(event), fact.coordinator_epoch);
-        if (fact.coordinator_epoch == group.coordinator_epoch) group.removed = group.ever_removed;
+        group.log = fact.partition;
+        group.removed_by(process_of(event)) = group.ever_removed;
     }
 }
 
@@ -143,9 +151,11 @@ void SingleOwner::note_coordinator(Group& group, std::string process, std::int32
         group.coordinator_epoch = epoch;
         std::swap(group.coordinator, process);
     }
-    group.former_coordinators.try_emplace(std::move(process));
+    if (process == group.coordinator) return;
+    group.former_coordinators.try_emplace(std::move(process), group.removed);
     // A broker that is elected again before it learns that it was replaced does not load the log.
-    // It keeps its state, in which the members that it removed in the meantime are gone.
+    // It keeps its state, in which the members that it removed are gone, even if its successor
+    // did not have these removals in its log.
     // Source: Kafka, CoordinatorRuntime.scheduleLoadOperation.
     if (auto returned = group.former_coordinators.extract(group.coordinator))
         group.removed.merge(returned.mapped());

@@ -31,10 +31,11 @@ namespace assize::checkers {
 /// Source: `one_member_per_partition` and `one_consumer_per_partition`.
 class SingleOwner final : public PropertyChecker {
 public:
-    using Events = EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
-                           model::ConsumerRebalanceEnded, model::GroupMemberRemoved,
-                           model::GroupMemberAdded, model::GroupStateChanged,
-                           model::CoordinatorLoaded, model::MemberAssigned, model::TopicCreated>;
+    using Events =
+        EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
+                model::ConsumerRebalanceEnded, model::GroupMemberRemoved, model::GroupMemberAdded,
+                model::GroupStateChanged, model::CoordinatorLoaded, model::MemberAssigned,
+                model::TopicCreated, model::BecameLeader>;
 
     /// Requires: The arguments must outlive this object. `box` must receive each event before this
     /// object does.
@@ -66,8 +67,9 @@ private:
         std::int32_t coordinator_epoch = -1;
         /// The process that coordinates the group in `coordinator_epoch`.
         std::string coordinator = {};
-        /// The processes that were coordinators earlier, each with the members that it has removed
-        /// since then. These removals count only if the process becomes the coordinator again.
+        std::string log = {};  // The partition of __consumer_offsets, once a broker has loaded it.
+        /// The processes that were coordinators earlier, each with the members that are removed in
+        /// its own state. These removals count only if the process becomes the coordinator again.
         std::map<std::string, std::set<std::string, std::less<>>> former_coordinators = {};
         std::map<std::string, Owners> partitions = {};
         std::set<std::string, std::less<>> removed = {};  // The ids of the removed members.

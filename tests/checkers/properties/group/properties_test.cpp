@@ -126,6 +126,18 @@ TEST_F(GroupPropertiesTest, a_removal_counts_when_its_replaced_coordinator_is_el
     EXPECT_EQ(verdict(Property::kSingleOwner).exposure.at("zombies"), 1);
 }
 
+TEST_F(GroupPropertiesTest, a_removal_that_the_successor_lacked_counts_again_after_a_return) {
+    enter("", "Stable", 1, "consumer");
+    tell("broker-1", model::MemberAssigned{"billing", "consumer-1", 0, 1, "orders-0"}, {});
+    own("consumer-1", 1);
+    remove("consumer-1");
+    tell("broker-2", model::MemberAssigned{"billing", "consumer-1", 1, 1, "orders-0"}, {});
+    tell("broker-2", model::GroupMemberAdded{"billing", "consumer-1", "", 1}, {});
+    tell("broker-1", model::MemberAssigned{"billing", "consumer-2", 2, 2, "orders-0"}, {});
+    own("consumer-2", 2);
+    EXPECT_EQ(verdict(Property::kSingleOwner).exposure.at("zombies"), 1);
+}
+
 TEST_F(GroupPropertiesTest, a_static_member_that_has_left_may_still_believe_to_have_a_partition) {
     enter("", "Stable", 1, "consumer");
     own("consumer-1", 1);

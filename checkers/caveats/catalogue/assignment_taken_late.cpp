@@ -7,7 +7,7 @@ namespace {
 
 void observe_assignment_taken_late(Observation& seen) {
     add_withdrawals(seen, Withdrawals::Reason::kNotTakenYet,
-                    "took the partition after the coordinator had withdrawn it");
+                    "finished taking the partition only after the coordinator had withdrawn it");
 }
 
 }  // namespace
@@ -28,7 +28,7 @@ const Caveat kAssignmentTakenLate{
              .scenario = "assignment_taken_late",
              .cause_in = CausePlace::kBoth,
              .client_does =
-                 "takes a partition after reporting that it does not own that partition"},
+                 "takes a partition after or while reporting that it does not own that partition"},
     .explains = {Anomaly::kTwoOwners},
     .observe = observe_assignment_taken_late,
     .release = CaveatRelease::kWithKraft};

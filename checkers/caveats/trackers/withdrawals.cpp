@@ -10,7 +10,18 @@ namespace assize::checkers {
 void Withdrawals::on_event(const Events& event) {
     if (!event.emitter) return;
     const auto process = [&] { return std::string(run_.trace().name(event.emitter->process)); };
-    if (const auto* stored = event.as<model::MemberAssigned>()) {
+    if (const auto* received = event.as<model::MessageReceived>()) {
+        if (received->side == model::MessageSide::kRequest ||
+            received->api != "ConsumerGroupHeartbeat")
+            return;
+        for (auto& [id, group] : groups_) {
+            const auto known = group.consumers.find(process());
+            if (known != group.consumers.end()) known->second.unreported.clear();
+        }
+    } else if (const auto* omitted = event.as<model::PartitionUnreported>()) {
+        groups_[std::string(omitted->group)].consumers[process()].unreported.emplace(
+            omitted->partition);
+    } else if (const auto* stored = event.as<model::MemberAssigned>()) {
         on(*stored, event.id);
     } else if (const auto* assigned = event.as<model::PartitionAssigned>()) {
         on(*assigned, process(), event.id);
@@ -66,7 +77,11 @@ void Withdrawals::on(const model::MemberAssigned& fact, sim::EventId event) {
             before.erase(partition);
             const bool is_withdrawn =
                 !now.contains(partition) && (is_late || consumer.has_missed_downgrade);
-            if (has_left || is_withdrawn) all_.push_back({reason, id, partition, name, event});
+            if (has_left || is_withdrawn) {
+                all_.push_back({reason, id, partition, name, event});
+            } else if (!now.contains(partition) && consumer.unreported.contains(partition)) {
+                all_.push_back({Reason::kNotTakenYet, id, partition, name, event});
+            }
         }
     }
     Partitions& not_taken = group.not_taken[member];

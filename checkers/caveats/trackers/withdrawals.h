@@ -23,7 +23,8 @@ class Withdrawals {
 public:
     using Events =
         EventOf<sim::ProcessDied, model::PartitionAssigned, model::PartitionRevoked,
-                model::ConsumerRebalanceEnded, model::GroupStateChanged, model::MemberAssigned>;
+                model::ConsumerRebalanceEnded, model::GroupStateChanged, model::MemberAssigned,
+                model::PartitionUnreported, model::MessageReceived>;
 
     enum class Reason : std::uint8_t {
         /// A static member left. It stays in the group, but the partitions that it had to revoke
@@ -33,7 +34,7 @@ public:
         /// heartbeat says that the member owns no partitions.
         kLateHeartbeat,
         /// The member's heartbeats do not list the partition yet, but the member may still act on
-        /// the assignment and start to read the partition.
+        /// the assignment and start to read the partition, or its assignment callback is running.
         kNotTakenYet,
         /// A downgrade of the group stored the target assignment as the member's assignment.
         kDowngrade,
@@ -66,6 +67,8 @@ private:
         std::string member = {};
         std::int32_t generation = -1;
         Partitions owned = {};
+        /// The partitions that it was taking, and that an unanswered heartbeat therefore omits.
+        Partitions unreported = {};
         /// The event in which the coordinator last stored an assignment for this consumer.
         sim::EventId stored_at{0};
         bool has_missed_downgrade = false;

@@ -86,7 +86,10 @@ void ModernMembership::reconcile(sim::Fiber& fiber) {
         assigned_as_ = member_.identity();
         emit_rebalance_ended(fiber, context_.coordinator.group(), assigned_as_,
                              target.by_name.size());
+        being_taken_ = added;
+        emit_unreported(fiber);
         context_.owned.assign(fiber, assigned_as_, added);
+        being_taken_.clear();
         context_.commits.restart_interval(fiber.now());
     }
     member_.on_reconciled(target.by_id);
@@ -177,9 +180,12 @@ void ModernMembership::send_heartbeats(sim::Fiber& fiber) {
 
 void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
     const ModernState before = member_.state();
-    const auto answer = context_.coordinator.call(fiber, member_.heartbeat(topics()),
-                                                  versions::kConsumerGroupHeartbeat,
+    const ModernMember::Request request = member_.heartbeat(topics());
+    is_reporting_ = request.topic_partitions.has_value();
+    emit_unreported(fiber);
+    const auto answer = context_.coordinator.call(fiber, request, versions::kConsumerGroupHeartbeat,
                                                   sim::Deadline::at(poll_due_at_));
+    is_reporting_ = false;
     const wire::ErrorCode error = answer ? answer->error_code : answer.error();
     if (error == wire::ErrorCode::kNone) {
         failed_heartbeats_ = 0;
@@ -203,6 +209,21 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
         }
     }
     context_.assignment.arrived.notify_all();
+}
+
+// Heartbeats list a new partition only after its callback has returned.
+// Source: Kafka, AbstractMembershipManager.revokeAndAssign.
+void ModernMembership::emit_unreported(sim::Fiber& fiber) const {
+    if (!is_reporting_) return;
+    const std::string& group = context_.coordinator.group();
+    const std::int32_t generation = assigned_as_.generation.value_or(-1);
+    for (const TopicPartition& partition : being_taken_) {
+        const std::string name = to_string(partition);
+        fiber.incarnation().emit(
+            PartitionUnreported{.group = group, .partition = name},
+            {.changed = sim::Changed::kNo,
+             .subjects = {group_subject(fiber.incarnation(), group, generation)}});
+    }
 }
 
 void ModernMembership::on_poll_timeout(sim::Fiber& fiber) {

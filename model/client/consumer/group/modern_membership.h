@@ -55,6 +55,7 @@ private:
 
     void send_heartbeats(sim::Fiber& fiber);
     void send_heartbeat(sim::Fiber& fiber);
+    void emit_unreported(sim::Fiber& fiber) const;
     void on_poll_timeout(sim::Fiber& fiber);
     ModernMember::Topics topics() const;
 
@@ -62,10 +63,12 @@ private:
     const Backoff backoff_;
     sim::Random random_;
     ModernMember member_;
-    MemberIdentity assigned_as_;              // Identity at the last assignment.
-    std::map<Uuid, std::string> names_;       // Of topics with partitions assigned so far.
-    std::optional<wire::ErrorCode> failure_;  // The error that led to kFailed.
-    std::uint64_t unresolved_version_ = 0;    // Metadata version without all names of the target.
+    MemberIdentity assigned_as_;               // Identity at the last assignment.
+    std::map<Uuid, std::string> names_;        // Of topics with partitions assigned so far.
+    std::optional<wire::ErrorCode> failure_;   // The error that led to kFailed.
+    std::uint64_t unresolved_version_ = 0;     // Metadata version without all names of the target.
+    std::vector<TopicPartition> being_taken_;  // Their assignment callback is running.
+    bool is_reporting_ = false;  // A heartbeat that lists the owned partitions is under way.
 
     sim::MonotonicInstant poll_due_at_;
     bool was_too_slow_ = false;  // It has left because poll() was not called in time.

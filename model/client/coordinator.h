@@ -75,11 +75,11 @@ public:
     /// Fails: COORDINATOR_NOT_AVAILABLE if the coordinator is unknown or refuses the connection;
     /// SASL_AUTHENTICATION_FAILED; NETWORK_EXCEPTION if it does not respond, and is forgotten;
     /// REQUEST_TIMED_OUT past the deadline. In the last two cases the request may have been
-    /// executed.
+    /// executed. Another fiber may postpone `deadline` while the call waits.
     template <class Request>
     sim::Result<typename Request::Response, wire::ErrorCode> call(
         sim::Fiber& fiber, const Request& request, std::int16_t version,
-        sim::Deadline deadline = sim::Deadline::never()) {
+        const sim::Deadline& deadline = sim::Deadline::never()) {
         return call_within(fiber, request, version, options_.request_timeout, deadline);
     }
     /// Like call(), with the longest request timeout.
@@ -103,17 +103,20 @@ public:
 
 private:
     template <class Request>
-    sim::Result<typename Request::Response, wire::ErrorCode> call_within(sim::Fiber& fiber,
-                                                                         const Request& request,
-                                                                         std::int16_t version,
-                                                                         sim::Duration timeout,
-                                                                         sim::Deadline deadline) {
+    sim::Result<typename Request::Response, wire::ErrorCode> call_within(
+        sim::Fiber& fiber, const Request& request, std::int16_t version, sim::Duration timeout,
+        const sim::Deadline& deadline) {
         const Connection asked = connection_;
         if (!asked) return sim::Failure(wire::ErrorCode::kCoordinatorNotAvailable);
         const sim::Deadline timed_out = fiber.after(timeout);
         auto pending = asked->send(fiber, request, version, timed_out);
         if (!pending) return sim::Failure(on_no_answer(asked, pending.error()));
-        const bool answered = pending->wait(fiber, std::min(deadline, timed_out));
+        bool answered = false;
+        sim::Deadline until = timed_out;
+        do {
+            until = std::min(deadline, timed_out);
+            answered = pending->wait(fiber, until);
+        } while (!answered && until < std::min(deadline, timed_out));
         if (!answered && deadline < timed_out) {
             return sim::Failure(wire::ErrorCode::kRequestTimedOut);
         }

@@ -30,12 +30,12 @@ ModernMembership::ModernMembership(sim::Fiber& owner, GroupContext context, sim:
       backoff_(context_.config.retry_backoff, context_.config.retry_backoff_max),
       random_(random),
       member_(member_options(context_, random_)),
-      poll_due_at_(owner.now() + context_.config.max_poll_interval) {
+      poll_due_(owner.after(context_.config.max_poll_interval)) {
     context_.tasks.spawn([this](sim::Fiber& fiber) { send_heartbeats(fiber); });
 }
 
 sim::Result<bool, wire::ErrorCode> ModernMembership::poll(sim::Fiber& fiber, sim::Deadline) {
-    poll_due_at_ = fiber.now() + context_.config.max_poll_interval;
+    poll_due_ = fiber.after(context_.config.max_poll_interval);
     const auto owned = context_.owned.all();
     const bool is_over =
         member_.state() == ModernState::kRemoved || member_.state() == ModernState::kFailed;
@@ -166,14 +166,14 @@ void ModernMembership::send_heartbeats(sim::Fiber& fiber) {
             if (found) continue;
             if (rpc::is_security_error(found.error())) context_.assignment.report({found.error()});
             fiber.sleep(context_.config.retry_backoff);
-        } else if (poll_due_at_ <= now) {
+        } else if (poll_due_.instant() <= now) {
             on_poll_timeout(fiber);
         } else if (heartbeat_at_ <= now ||
                    (member_.needs_early_heartbeat() && failed_heartbeats_ == 0)) {
             send_heartbeat(fiber);
         } else {
-            membership_changed_.wait(fiber,
-                                     sim::Deadline::at(std::min(heartbeat_at_, poll_due_at_)));
+            membership_changed_.wait(
+                fiber, sim::Deadline::at(std::min(heartbeat_at_, poll_due_.instant())));
         }
     }
 }
@@ -183,8 +183,10 @@ void ModernMembership::send_heartbeat(sim::Fiber& fiber) {
     const ModernMember::Request request = member_.heartbeat(topics());
     is_reporting_ = request.topic_partitions.has_value();
     emit_unreported(fiber);
-    const auto answer = context_.coordinator.call(fiber, request, versions::kConsumerGroupHeartbeat,
-                                                  sim::Deadline::at(poll_due_at_));
+    // Each poll() postpones the deadline, so only a real poll timeout abandons the request.
+    // Source: Kafka, AbstractHeartbeatRequestManager.poll.
+    const auto answer =
+        context_.coordinator.call(fiber, request, versions::kConsumerGroupHeartbeat, poll_due_);
     is_reporting_ = false;
     const wire::ErrorCode error = answer ? answer->error_code : answer.error();
     if (error == wire::ErrorCode::kNone) {

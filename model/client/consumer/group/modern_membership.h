@@ -70,7 +70,7 @@ private:
     std::vector<TopicPartition> being_taken_;  // Their assignment callback is running.
     bool is_reporting_ = false;  // A heartbeat that lists the owned partitions is under way.
 
-    sim::MonotonicInstant poll_due_at_;
+    sim::Deadline poll_due_;
     bool was_too_slow_ = false;  // It has left because poll() was not called in time.
     sim::MonotonicInstant heartbeat_at_ = sim::MonotonicInstant::origin();
     std::uint32_t failed_heartbeats_ = 0;  // In a row.

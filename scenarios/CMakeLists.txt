@@ -11,7 +11,7 @@ embed_text(tools/info/init.toml)
 # The library that other projects link (docs/embedding.md).
 assize_library(
   scenarios
-  FOLDERS os plan generate format target workloads faults run monitor batch real testing
+  FOLDERS os supervisor plan generate format target workloads faults run monitor batch real testing
   DEPENDS
   PUBLIC
   assize::checkers
@@ -26,12 +26,14 @@ assize_library(
   prometheus-cpp::core
   pugixml::pugixml
   simdjson::simdjson
-  tomlplusplus::tomlplusplus)
+  tomlplusplus::tomlplusplus
+  ZLIB::ZLIB)
 assize_events(assize_scenarios plan/events.tsv)
 
 # `./assize run` waits only for the folders that are named here (docs/adr/0020).
 assize_unit(assize_scenarios batch -Og NOT_FOR_RUN)
-assize_unit(assize_scenarios observers -O2 NOT_FOR_RUN FOLDERS batch/observers real/proxy)
+assize_unit(assize_scenarios observers -O2 NOT_FOR_RUN FOLDERS batch/observers real/proxy
+                                                               supervisor)
 assize_unit(assize_scenarios plans -Og FOLDERS os plan generate format faults monitor)
 assize_unit(assize_scenarios events -O2 FOLDERS target workloads run plan/records faults/triggers
                                                 monitor/counters)

@@ -5,6 +5,7 @@
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
+#include <sys/un.h>
 
 #include <cerrno>
 #include <cstring>
@@ -13,16 +14,24 @@ namespace assize::scenarios::serve {
 
 namespace {
 
-/// An IPv4 or IPv6 address. The family and the port have the same offsets in both structs.
+/// The family and the port have the same offsets in the structs for IPv4 and IPv6.
 union SocketAddress {
+    sockaddr_un file;
     sockaddr_in6 v6;
     sockaddr_in v4;
     sockaddr any;
 };
+constexpr socklen_t kSizeOfAddress = sizeof(sockaddr_un);
 
-/// Parses a numeric IP address. If the text is invalid, the result has the family AF_UNSPEC.
+/// Parses an address. If the text is invalid, the result has the family AF_UNSPEC.
 SocketAddress socket_address(const std::string& text, std::uint16_t port) {
     SocketAddress address{};
+    if (text.starts_with('/')) {
+        const std::size_t room = sizeof address.file.sun_path - 1;
+        if (fmt::format_to_n(address.file.sun_path, room, "{}:{}", text, port).size <= room)
+            address.file.sun_family = AF_UNIX;
+        return address;
+    }
     if (inet_pton(AF_INET, text.c_str(), &address.v4.sin_addr) == 1) {
         address.v4.sin_family = AF_INET;
     } else if (inet_pton(AF_INET6, text.c_str(), &address.v6.sin6_addr) == 1) {
@@ -45,7 +54,8 @@ OwnedDescriptor socket_for(const SocketAddress& address) {
 
 AddressKind kind_of_address(const std::string& address) {
     const SocketAddress parsed = socket_address(address, 0);
-    if (parsed.any.sa_family == AF_UNSPEC) return AddressKind::kInvalid;
+    if (parsed.any.sa_family == AF_UNSPEC || parsed.any.sa_family == AF_UNIX)
+        return AddressKind::kInvalid;
     if (address == "0.0.0.0" || address == "::") return AddressKind::kAllInterfaces;
     return address.starts_with("127.") || address == "::1" ? AddressKind::kLoopback
                                                            : AddressKind::kOther;
@@ -53,16 +63,34 @@ AddressKind kind_of_address(const std::string& address) {
 
 bool is_listened_on(const std::string& address, std::uint16_t port) {
     const SocketAddress local = socket_address(address, port);
+    if (local.any.sa_family == AF_UNIX) {
+        // A socket of the wrong type cannot connect, but the error shows whether the file is in
+        // use.
+        const OwnedDescriptor datagrams(socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0));
+        return connect_socket(datagrams, address, port) == EPROTOTYPE;
+    }
     const OwnedDescriptor probe = socket_for(local);
     set_socket_option(probe, SOL_SOCKET, SO_REUSEADDR, 1);
-    return bind(probe.get(), &local.any, sizeof local) != 0 && errno == EADDRINUSE;
+    return bind_socket(probe, address, port) == EADDRINUSE;
+}
+
+int bind_socket(const OwnedDescriptor& socket, const std::string& address, std::uint16_t port) {
+    const SocketAddress local = socket_address(address, port);
+    // The file of a Unix domain socket remains after the socket has been closed.
+    if (local.any.sa_family == AF_UNIX && !is_listened_on(address, port))
+        unlink(local.file.sun_path);
+    return bind(socket.get(), &local.any, kSizeOfAddress) == 0 ? 0 : errno;
+}
+
+int connect_socket(const OwnedDescriptor& socket, const std::string& address, std::uint16_t port) {
+    const SocketAddress remote = socket_address(address, port);
+    return connect(socket.get(), &remote.any, kSizeOfAddress) == 0 ? 0 : errno;
 }
 
 OwnedDescriptor begin_connecting(const std::string& address, std::uint16_t port) {
-    const SocketAddress remote = socket_address(address, port);
-    OwnedDescriptor connecting = socket_for(remote);
+    OwnedDescriptor connecting = socket_for(socket_address(address, port));
     set_socket_option(connecting, IPPROTO_TCP, TCP_NODELAY, 1);
-    static_cast<void>(connect(connecting.get(), &remote.any, sizeof remote));
+    connect_socket(connecting, address, port);
     return connecting;
 }
 
@@ -82,7 +110,7 @@ sim::Result<ListeningPort, std::string> ListeningPort::open(const std::string& a
     OwnedDescriptor bound = socket_for(local);
     if (bound.get() < 0) return failure();
     set_socket_option(bound, SOL_SOCKET, SO_REUSEADDR, 1);
-    if (bind(bound.get(), &local.any, size) != 0) return failure();
+    if (bind_socket(bound, address, port) != 0) return failure();
     if (port == 0) {
         // Linux has chosen a free port, and would release it as soon as the socket stops listening.
         // To keep the port, bind it again with its explicit number.

@@ -14,12 +14,18 @@ enum class AddressKind : std::uint8_t { kInvalid, kLoopback, kAllInterfaces, kOt
 /// Classifies a numeric IPv4 or IPv6 address.
 AddressKind kind_of_address(const std::string& address);
 
+// For the rest of this file, an address is either a numeric IP address or an absolute path. A path
+// and a port stand for the Unix domain socket PATH:PORT.
+
 /// Returns true if a program on this machine listens on the port. The check does not disturb that
 /// program, provided that it binds its ports with SO_REUSEADDR, as servers do.
 bool is_listened_on(const std::string& address, std::uint16_t port);
 /// Starts to connect, and returns a non-blocking socket. If the connection fails, the first use of
 /// the socket reports the error.
 OwnedDescriptor begin_connecting(const std::string& address, std::uint16_t port);
+/// Binds or connects an existing socket. Returns 0, or the value of errno.
+int bind_socket(const OwnedDescriptor& socket, const std::string& address, std::uint16_t port);
+int connect_socket(const OwnedDescriptor& socket, const std::string& address, std::uint16_t port);
 /// Configures the socket so that closing it resets the connection.
 void reset_on_close(const OwnedDescriptor& socket);
 

@@ -24,16 +24,6 @@ namespace {
 /// The signal that tells a guardian (see ChildProcess) to kill all its descendants.
 constexpr int kEndOfGuard = SIGUSR1;
 
-// Returns the null-terminated argument array for exec. The array points into `command`.
-std::vector<char*> arguments_of(const std::vector<std::string>& command) {
-    std::vector<char*> arguments;
-    for (const std::string& argument : command) {
-        arguments.push_back(const_cast<char*>(argument.c_str()));
-    }
-    arguments.push_back(nullptr);
-    return arguments;
-}
-
 struct Pipe {
     int read_end;
     int write_end;
@@ -59,15 +49,11 @@ std::string read_to_end(int file) {
     return text;
 }
 
-int as_in_shell(int status) {
-    return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
-}
-
 int exit_status_of(pid_t child) {
     int status = 0;
     while (waitpid(child, &status, 0) < 0 && errno == EINTR) {
     }
-    return as_in_shell(status);
+    return shell_status_of(status);
 }
 
 void write_errno(int file) {
@@ -106,7 +92,7 @@ int await_child(pid_t child, pid_t parent, const sigset_t& blocked) {
         if (number == SIGTERM && got.si_pid == parent) kill(-child, SIGTERM);
         int status = 0;
         for (pid_t ended = 0; (ended = waitpid(-1, &status, WNOHANG)) > 0;) {
-            if (ended == child) return as_in_shell(status);
+            if (ended == child) return shell_status_of(status);
         }
     }
     return 128 + SIGKILL;
@@ -155,6 +141,19 @@ void kill_descendants() {
 }
 
 }  // namespace
+
+std::vector<char*> arguments_of(const std::vector<std::string>& command) {
+    std::vector<char*> arguments;
+    for (const std::string& argument : command) {
+        arguments.push_back(const_cast<char*>(argument.c_str()));
+    }
+    arguments.push_back(nullptr);
+    return arguments;
+}
+
+int shell_status_of(int status) {
+    return WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status);
+}
 
 std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
                                         StandardError standard_error,
@@ -217,7 +216,7 @@ std::optional<int> ChildProcess::exit_status() {
     int status = 0;
     if (guardian_ != 0 && waitpid(guardian_, &status, WNOHANG) > 0) {
         guardian_ = 0;
-        exit_status_ = as_in_shell(status);
+        exit_status_ = shell_status_of(status);
     }
     return exit_status_;
 }

@@ -18,6 +18,11 @@ struct Finished {
     std::string standard_output;
 };
 
+/// Converts a status of wait(2) to the form of Finished::exit_status.
+int shell_status_of(int status);
+/// Returns the null-terminated argument array for exec. The array points into `command`.
+std::vector<char*> arguments_of(const std::vector<std::string>& command);
+
 enum class StandardError { kShared, kDropped };
 
 /// Runs a program, and returns its exit status and standard output. `command` contains the program

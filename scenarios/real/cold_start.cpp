@@ -74,7 +74,7 @@ bool is_settled(const model::metadata::MetadataImage* image, bool may_have_first
 }  // namespace
 
 void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTest& cluster,
-                       RealTimeLoop& loop, const Addresses& addresses) {
+                       EventLoop& loop, const Addresses& addresses) {
     std::vector<model::NodeConfig> brokers = plan.cluster.nodes;
     std::erase_if(brokers, [](const model::NodeConfig& node) { return !node.is_broker(); });
     model::config::AdminConfig config;

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "scenarios/real/nodes/addresses.h"
-#include "scenarios/real/proxy/real_time_loop.h"
+#include "scenarios/supervisor/event_loop.h"
 #include "scenarios/target/cluster_under_test.h"
 
 namespace assize::scenarios::real {
@@ -15,6 +15,6 @@ namespace assize::scenarios::real {
 /// A step that fails is skipped, because the plan may forbid it.
 /// Requires: All brokers are serving requests.
 void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTest& cluster,
-                       RealTimeLoop& loop, const Addresses& addresses);
+                       EventLoop& loop, const Addresses& addresses);
 
 }  // namespace assize::scenarios::real

@@ -29,7 +29,7 @@ namespace assize::scenarios::real {
 class PolledView {
 public:
     /// Requires: The arguments and this object must outlive the fibers.
-    PolledView(RealTimeLoop& loop, const model::ClusterConfig& cluster,
+    PolledView(EventLoop& loop, const model::ClusterConfig& cluster,
                const Distribution& distribution, const Addresses& addresses)
         : loop_(loop),
           cluster_(cluster),
@@ -91,7 +91,7 @@ private:
     const BrokerAnswer* choose_source();
     model::metadata::MetadataImage image_of(const BrokerAnswer& answer) const;
 
-    RealTimeLoop& loop_;
+    EventLoop& loop_;
     const model::ClusterConfig& cluster_;
     const Addresses& addresses_;
     const bool has_elr_;

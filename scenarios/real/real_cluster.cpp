@@ -91,7 +91,7 @@ private:
     const model::ClusterConfig& config_;
     Nodes& nodes_;
     std::vector<std::string>& notes_;
-    RealTimeLoop loop_;
+    EventLoop loop_;
     PolledView view_;
     ViewFacts facts_;
     std::unique_ptr<Proxy> proxy_;
@@ -102,7 +102,7 @@ private:
     bool has_had_zookeeper_ = false;
     bool is_warm_ = false;  // True after finish_cold_start() has returned.
     ProcessorTicks ticks_when_warm_;
-    /// The value of RealTimeLoop::left_out() when the last line of kClockFile was written.
+    /// The value of EventLoop::left_out() when the last line of kClockFile was written.
     sim::Duration left_out_at_last_line_ = sim::Duration::zero();
 };
 

@@ -71,8 +71,8 @@ LAYERS = {
     "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],
-    "scenarios": ["os", "plan", "generate", "format", "target", "workloads", "faults", "run",
-                  "monitor", "batch", "real", "testing", "console", "tools", "cli"],
+    "scenarios": ["os", "supervisor", "plan", "generate", "format", "target", "workloads", "faults",
+                  "run", "monitor", "batch", "real", "testing", "console", "tools", "cli"],
     "scenarios/tools": ["run", "info", "check", "serve", "inspect", "hunt", "audit", "sweep",
                         "confirm"],
 }
@@ -83,6 +83,9 @@ PLACES = [
     ("wall clock", "tests/conformance/real/socket_cluster.cpp", "a real node has the real date"),
     ("wall clock", "scenarios/os/stopwatch.cpp", "real durations and dates, outside a trace"),
     ("wall clock", "scenarios/os/machine_state.cpp", "the logs of real nodes have its times"),
+    *((rule, place, "the supervisor replaces the clocks and the random bytes of real programs")
+      for rule in ("wall clock", "random", "thread")
+      for place in ("scenarios/supervisor/", "tests/scenarios/supervisor/")),
     ("wall clock", "scenarios/tools/run/limits.", "a timer ends a run that makes no progress"),
     ("wall clock", "tests/scenarios/cli/limit_guard_test.cpp", "that timer counts processor time"),
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")

@@ -47,7 +47,7 @@ void allow_all_descriptors() {
 
 }  // namespace
 
-sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(RealTimeLoop& loop,
+sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(EventLoop& loop,
                                                              const Addresses& addresses) {
     allow_all_descriptors();
     std::unique_ptr<Proxy> proxy(new Proxy(loop, addresses));
@@ -60,7 +60,7 @@ sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(RealTimeLoop& loop,
                 if (is_within_ensemble(service) != is_zookeeper) continue;
                 auto port = TRY(serve::ListeningPort::open(
                     addresses.address_for(source.name, target.name), addresses.port(service)));
-                auto watch = std::make_unique<RealTimeLoop::Watch>(loop, port.descriptor());
+                auto watch = std::make_unique<EventLoop::Watch>(loop, port.descriptor());
                 proxy->exits_.push_back(
                     {source.name, target.name, service, std::move(port), std::move(watch)});
             }

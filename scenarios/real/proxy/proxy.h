@@ -34,7 +34,7 @@ public:
     /// Listens on the real ports through which the nodes reach each other.
     /// Requires: The arguments and this object must outlive the fibers (see Simulation::end()).
     /// Fails: A port cannot be opened. The message contains the port and the system's error.
-    static sim::Result<std::unique_ptr<Proxy>, std::string> open(RealTimeLoop& loop,
+    static sim::Result<std::unique_ptr<Proxy>, std::string> open(EventLoop& loop,
                                                                  const Addresses& addresses);
 
     /// Makes the simulated process that owns `fiber` act as the proxy of `node`, until that process
@@ -59,15 +59,15 @@ private:
         std::string target;
         Service service;
         serve::ListeningPort port;
-        std::unique_ptr<RealTimeLoop::Watch> watch;  // Kept across restarts of the node.
+        std::unique_ptr<EventLoop::Watch> watch;  // Kept across restarts of the node.
     };
 
-    Proxy(RealTimeLoop& loop, const Addresses& addresses) : loop_(loop), addresses_(addresses) {}
+    Proxy(EventLoop& loop, const Addresses& addresses) : loop_(loop), addresses_(addresses) {}
     void accept_simulated(sim::Fiber& fiber, const std::string& node, Service service);
     void accept_real(sim::Fiber& fiber, Exit& exit);
     void forward(sim::Fiber& fiber, const Exit& exit, OwnedDescriptor accepted);
 
-    RealTimeLoop& loop_;
+    EventLoop& loop_;
     const Addresses& addresses_;
     std::vector<Exit> exits_;
     std::map<std::string, model::zookeeper::ConnectResponse> sessions_;  // By broker.

@@ -18,12 +18,12 @@ constexpr std::uint32_t kFrameSizeLimit = 256 * 1024 * 1024;
 
 }  // namespace
 
-RealSocket::RealSocket(RealTimeLoop& loop, OwnedDescriptor socket)
+RealSocket::RealSocket(EventLoop& loop, OwnedDescriptor socket)
     : socket_(std::move(socket)),
       watch_(loop, socket_.get()),
       buffer_(std::make_unique_for_overwrite<std::byte[]>(kBytesPerReceive)) {}
 
-RealSocket::RealSocket(RealTimeLoop& loop, const RealAddress& to)
+RealSocket::RealSocket(EventLoop& loop, const RealAddress& to)
     : RealSocket(loop, serve::begin_connecting(to.ip, to.port)) {}
 
 sim::Result<void, sim::NetworkError> RealSocket::send(sim::Fiber& fiber,

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "model/wire/frame.h"
-#include "scenarios/real/proxy/real_time_loop.h"
+#include "scenarios/supervisor/event_loop.h"
 #include "sim/network/error.h"
 
 namespace assize::scenarios::real {
@@ -29,9 +29,9 @@ public:
     using Bytes = std::vector<std::byte>;
 
     /// Takes ownership of an accepted connection.
-    RealSocket(RealTimeLoop& loop, OwnedDescriptor socket);
+    RealSocket(EventLoop& loop, OwnedDescriptor socket);
     /// Starts connecting. If the connection fails, the first call that sends or receives fails.
-    RealSocket(RealTimeLoop& loop, const RealAddress& to);
+    RealSocket(EventLoop& loop, const RealAddress& to);
 
     /// Waits until the operating system has accepted all bytes.
     /// Fails: The error is kTimedOut or kReset.
@@ -72,7 +72,7 @@ private:
     sim::Result<void, sim::NetworkError> receive_more(sim::Fiber& fiber, sim::Deadline deadline);
 
     OwnedDescriptor socket_;
-    RealTimeLoop::Watch watch_;
+    EventLoop::Watch watch_;
     /// The buffer for recv(). A fiber's stack is too small for it.
     std::unique_ptr<std::byte[]> buffer_;
     Bytes received_;  // The bytes that were received but not yet returned.

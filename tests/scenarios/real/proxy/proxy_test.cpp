@@ -118,7 +118,7 @@ protected:
     sim::HostId host_of(const std::string& node) { return nodes_.at(node)->host().id(); }
 
     sim::Simulation simulation_{{}};
-    RealTimeLoop loop_{simulation_};
+    EventLoop loop_{simulation_};
     Addresses addresses_ = Addresses::reserve(model::ClusterConfig::with_zookeeper(2, 2)).value();
     std::unique_ptr<Proxy> proxy_ = Proxy::open(loop_, addresses_).value();
     std::map<std::string, sim::Process*> nodes_;
@@ -320,7 +320,7 @@ TEST_F(ProxyTest, bytes_of_an_election_arrive_also_if_their_sender_closes_at_onc
 
 TEST_F(ProxyTest, virtual_time_is_never_ahead_of_real_time) {
     const Stopwatch clock;
-    RealTimeLoop loop(simulation_);
+    EventLoop loop(simulation_);
     for (sim::Duration at = 0_s; at < 30_ms; at = at + at / 8 + 1_us) {
         simulation_.at(sim::Instant::origin() + at,
                        [&clock, at] { EXPECT_GE(clock.elapsed_ns(), at.nanoseconds()); });
@@ -337,7 +337,7 @@ TEST_F(ProxyTest, after_a_stop_of_the_thread_data_comes_before_a_timeout_and_tim
         EXPECT_EQ(client.receive(fiber, 99, deadline), frame_of_size(5));
         const Stopwatch clock;
         fiber.sleep(200_ms);
-        EXPECT_GE(clock.elapsed_ns(), (200_ms - RealTimeLoop::kLagMax * 2).nanoseconds());
+        EXPECT_GE(clock.elapsed_ns(), (200_ms - EventLoop::kLagMax * 2).nanoseconds());
     });
 }
 

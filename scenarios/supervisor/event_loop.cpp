@@ -1,4 +1,4 @@
-#include "scenarios/real/proxy/real_time_loop.h"
+#include "scenarios/supervisor/event_loop.h"
 
 #include <poll.h>
 #include <sys/epoll.h>
@@ -7,7 +7,7 @@
 #include <array>
 #include <span>
 
-namespace assize::scenarios::real {
+namespace assize::scenarios {
 
 namespace {
 
@@ -19,20 +19,22 @@ constexpr sim::Duration kShortestSleep = sim::Duration::microseconds(20);
 
 }  // namespace
 
-RealTimeLoop::RealTimeLoop(sim::Simulation& simulation)
+EventLoop::EventLoop(sim::Simulation& simulation, Clock clock)
     : simulation_(simulation),
+      is_virtual_(clock == Clock::kVirtual),
       epoll_(epoll_create1(EPOLL_CLOEXEC)),
       origin_(simulation.now()),
       polled_at_(origin_) {
     INVARIANT(epoll_.get() >= 0, "the system has a descriptor for epoll");
 }
 
-void RealTimeLoop::run_until(sim::Instant limit) {
+void EventLoop::run_until(sim::Instant limit) {
     for (;;) {
         simulation_.run_until(simulation_.now());  // Run the fibers that were notified.
+        if (is_virtual_ && notify_watches()) continue;
         if (simulation_.now() >= limit) return;
         const sim::Instant next = std::min(simulation_.scheduler().next_time(), limit);
-        if (next > polled_at_ + kPollIsFresh || next > due()) {
+        if (!is_virtual_ && (next > polled_at_ + kPollIsFresh || next > due())) {
             poll_until(next);
         } else {
             simulation_.run_until(next);
@@ -40,11 +42,11 @@ void RealTimeLoop::run_until(sim::Instant limit) {
     }
 }
 
-sim::Instant RealTimeLoop::due() const {
+sim::Instant EventLoop::due() const {
     return origin_ + sim::Duration::nanoseconds(clock_.elapsed_ns()) - left_out_;
 }
 
-void RealTimeLoop::poll_until(sim::Instant next) {
+void EventLoop::poll_until(sim::Instant next) {
     if (const sim::Duration left = next - due(); left > kShortestSleep) {
         // Use ppoll(), because the timeout of epoll_wait() has a resolution of only one
         // millisecond.
@@ -61,7 +63,11 @@ void RealTimeLoop::poll_until(sim::Instant next) {
     // Advance virtual time only if the next event is not due yet. If the event is already due, the
     // fibers must first receive the data that has arrived, because the event may be a timeout.
     if (polled_at_ < next) simulation_.run_until(polled_at_);
+    notify_watches();
+}
 
+bool EventLoop::notify_watches() {
+    bool has_notified = false;
     std::array<epoll_event, 64> events;
     for (int count = events.size(); count == std::ssize(events);) {
         count = std::max(epoll_wait(epoll_.get(), events.data(), events.size(), 0), 0);
@@ -69,19 +75,21 @@ void RealTimeLoop::poll_until(sim::Instant next) {
             Watch& watch = *static_cast<Watch*>(event.data.ptr);
             watch.has_ended |= (event.events & (EPOLLRDHUP | EPOLLHUP | EPOLLERR)) != 0;
             watch.is_readable |= (event.events & EPOLLIN) != 0;
-            watch.changed.notify_all();
+            watch.notified_.notify_all();
+            has_notified = true;
         }
     }
+    return has_notified;
 }
 
-RealTimeLoop::Watch::Watch(RealTimeLoop& loop, int descriptor)
-    : epoll_(loop.epoll_.get()), descriptor_(descriptor) {
+EventLoop::Watch::Watch(EventLoop& loop, int descriptor, sim::Condition* shared)
+    : epoll_(loop.epoll_.get()), descriptor_(descriptor), notified_(shared ? *shared : changed) {
     epoll_event event{.events = EPOLLIN | EPOLLOUT | EPOLLRDHUP | EPOLLET, .data = {.ptr = this}};
     has_ended = epoll_ctl(epoll_, EPOLL_CTL_ADD, descriptor_, &event) != 0;
 }
 
-RealTimeLoop::Watch::~Watch() {
+EventLoop::Watch::~Watch() {
     epoll_ctl(epoll_, EPOLL_CTL_DEL, descriptor_, nullptr);
 }
 
-}  // namespace assize::scenarios::real
+}  // namespace assize::scenarios

@@ -1,0 +1,151 @@
+// The system calls that set up TCP sockets. The kernel's TCP has timers that run in real time, so
+// each TCP socket is really a Unix domain socket (see SupervisorOptions::sockets). The program
+// still sees IPv4 addresses.
+//
+// Departs: There is no IPv6, the options of TCP and IP have no effect, and a reset looks like the
+// end of the stream unless the other side had data left to read.
+
+#include <arpa/inet.h>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <netinet/in.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+
+#include "scenarios/os/listening_port.h"
+#include "scenarios/supervisor/calls/call.h"
+
+namespace assize::scenarios::supervisor {
+
+namespace {
+
+constexpr std::uint16_t kFirstChosenPort = 32768;
+
+std::uint16_t choose_port(Guest& guest) {
+    return static_cast<std::uint16_t>(kFirstChosenPort + ++guest.ports_chosen % 28000);
+}
+
+std::string file_of(const Call& call, in_addr address) {
+    return *call.guest.supervisor.options.sockets / inet_ntoa(address);
+}
+
+sockaddr_in loopback_with(std::uint16_t port) {
+    return {AF_INET, htons(port), {htonl(INADDR_LOOPBACK)}, {}};
+}
+
+using NameOfEnd = int (*)(int, sockaddr*, socklen_t*);
+
+/// Returns the IPv4 address that one end of a socket stands for. Only the listening end has one.
+std::optional<sockaddr_in> address_of(const Call& call, const OwnedDescriptor& socket,
+                                      NameOfEnd end) {
+    sockaddr_un name{};
+    socklen_t size = sizeof name - 1;
+    end(socket.get(), reinterpret_cast<sockaddr*>(&name), &size);
+    const std::filesystem::path path = name.sun_family == AF_UNIX ? name.sun_path : "";
+    if (path.parent_path() != *call.guest.supervisor.options.sockets) return std::nullopt;
+    const std::string text = path.filename();
+    sockaddr_in address =
+        loopback_with(static_cast<std::uint16_t>(std::atoi(&text[text.find(':') + 1])));
+    inet_aton(text.substr(0, text.find(':')).c_str(), &address.sin_addr);
+    return address;
+}
+
+void give_address(Call& call, const sockaddr_in& address, socklen_t room) {
+    call.memory.write_bytes(call[1], {reinterpret_cast<const char*>(&address),
+                                      std::min<std::size_t>(room, sizeof address)});
+    call.memory.write(call[2], socklen_t{sizeof address});
+}
+
+Answer open_socket(Call& call) {
+    if (call.as_int(0) == AF_INET6) return -EAFNOSUPPORT;
+    const int type = call.as_int(1) & ~(SOCK_NONBLOCK | SOCK_CLOEXEC);
+    if (call.as_int(0) != AF_INET || type != SOCK_STREAM) return kExecute;
+    return call.execute({{0, AF_UNIX}, {2, 0}});
+}
+
+bool is_unix_socket(const OwnedDescriptor& socket) {
+    int domain = 0;
+    socklen_t size = sizeof domain;
+    getsockopt(socket.get(), SOL_SOCKET, SO_DOMAIN, &domain, &size);
+    return domain == AF_UNIX;
+}
+
+Answer bind_to_file(Call& call) {
+    const auto address = call.memory.read<sockaddr_in>(call[1]);
+    const OwnedDescriptor socket = call.duplicate(call[0]);
+    if (address.sin_family != AF_INET || !is_unix_socket(socket)) return kExecute;
+    const std::string file = file_of(call, address.sin_addr);
+    std::uint16_t port = ntohs(address.sin_port);
+    while (port == 0 || (address.sin_port == 0 && serve::is_listened_on(file, port)))
+        port = choose_port(call.guest);
+    return -serve::bind_socket(socket, file, port);
+}
+
+Answer connect_to_file(Call& call) {
+    const auto address = call.memory.read<sockaddr_in>(call[1]);
+    const OwnedDescriptor socket = call.duplicate(call[0]);
+    if (address.sin_family != AF_INET || !is_unix_socket(socket)) return kExecute;
+    const std::uint16_t port = ntohs(address.sin_port);
+    std::string file = file_of(call, address.sin_addr);
+    if (!serve::is_listened_on(file, port)) file = file_of(call, in_addr{INADDR_ANY});
+    // The supervisor itself must not block if the listener's queue is full.
+    const int flags = fcntl(socket.get(), F_GETFL);
+    fcntl(socket.get(), F_SETFL, flags | O_NONBLOCK);
+    const int error = serve::connect_socket(socket, file, port);
+    fcntl(socket.get(), F_SETFL, flags);
+    if (error == 0) return (flags & O_NONBLOCK) != 0 ? -EINPROGRESS : 0;
+    return error == ENOENT || error == EAGAIN ? -ECONNREFUSED : -error;
+}
+
+Answer accept_connection(Call& call) {
+    const OwnedDescriptor listener = call.duplicate(call[0]);
+    if (!call.await_descriptor(listener, POLLIN)) return -EAGAIN;
+    if (call[1] == 0 || !address_of(call, listener, getsockname)) return kExecute;
+    const std::int64_t accepted = call.execute({{1, 0}, {2, 0}});
+    if (accepted >= 0)
+        give_address(call, loopback_with(choose_port(call.guest)),
+                     call.memory.read<socklen_t>(call[2]));
+    return accepted;
+}
+
+Answer name_end(Call& call, NameOfEnd end, NameOfEnd other_end) {
+    const OwnedDescriptor socket = call.duplicate(call[0]);
+    auto address = address_of(call, socket, end);
+    if (!address && address_of(call, socket, other_end)) address = loopback_with(kFirstChosenPort);
+    if (!address) return kExecute;
+    give_address(call, *address, call.memory.read<socklen_t>(call[2]));
+    return 0;
+}
+
+bool is_option_of_tcp(const Call& call) {
+    return call.as_int(1) != SOL_SOCKET || call.as_int(2) == SO_REUSEPORT;
+}
+
+Answer get_option(Call& call) {
+    if (!is_option_of_tcp(call)) return kExecute;
+    const socklen_t size = std::min(call.memory.read<socklen_t>(call[4]), 1024U);
+    call.memory.write_bytes(call[3], std::string(size, '\0'));
+    return 0;
+}
+
+}  // namespace
+
+std::vector<CallRow> socket_calls() {
+    return {
+        {41, "socket", open_socket},
+        {49, "bind", bind_to_file},
+        {42, "connect", connect_to_file},
+        {43, "accept", accept_connection},
+        {288, "accept4", accept_connection},
+        {51, "getsockname", [](Call& call) { return name_end(call, getsockname, getpeername); }},
+        {52, "getpeername", [](Call& call) { return name_end(call, getpeername, getsockname); }},
+        {54, "setsockopt", [](Call& call) { return is_option_of_tcp(call) ? 0 : kExecute; }},
+        {55, "getsockopt", get_option},
+    };
+}
+
+}  // namespace assize::scenarios::supervisor

@@ -430,11 +430,10 @@ static void members(JsonMembers& json, RunStats& stats) {
 
 static void members(JsonMembers& json, RealTarget& target) {
     std::string name = "kafka";
-    bool is_replayable = false;
     json.required("name", name);
     json.required("version", target.version);
     json.required("java", target.java);
-    json.required("replayable", is_replayable);
+    json.required("replayable", target.is_replayable);
     json.required("nodes_cpu_ns", target.nodes_cpu_ns);
     json.required("assize_cpu_ns", target.assize_cpu_ns);
 }
@@ -451,6 +450,11 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("title", run.title);
     json.optional("version", run.version);
     json.if_any("target", run.target);
+    if (run.target) {
+        std::string clock = run.target->has_virtual_time ? "virtual" : "real";
+        json.optional("clock", clock);
+        run.target->has_virtual_time = clock == "virtual";
+    }
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);
     json.optional("faults_fired", run.faults_fired, !run.faults_fired.empty());

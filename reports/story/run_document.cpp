@@ -114,7 +114,7 @@ void add_run_details(Document& document, const RunSummary& run) {
                        ? "none"
                        : fmt::format("{} ({})", grouped(run.stats.faults), run.faults)},
         {"Events", grouped(run.stats.events)},
-        {"Trace hash", run.target ? "" : hash_text(run.trace_hash)},
+        {"Trace hash", run.is_replayable() ? hash_text(run.trace_hash) : ""},
         {"Files", listed(run.files)},
         {"Version", fmt::format("{} ({})", run.version, run.git)}};
     std::erase_if(rows, [](const Document::Row& row) { return row.back().text.empty(); });
@@ -166,7 +166,7 @@ Document run_document(const RunSummary& run, const EventLog& log) {
     }
     // The label differs because a run on real Kafka cannot be reproduced exactly.
     if (!run.reproduce.empty())
-        document.code(run.target ? "Try again" : "Reproduce", run.reproduce);
+        document.code(run.is_replayable() ? "Reproduce" : "Try again", run.reproduce);
     return document;
 }
 

@@ -256,7 +256,9 @@ std::vector<std::string> reasons_for(const RunSummary& run, const Headline& head
         add_sentence(all, count_of(std::ssize(run.verdict.not_checked), "guarantee") +
                               " about the inside of nodes could not be checked");
     }
-    if (run.target) add_sentence(all, "this run used a " + run.target_name());
+    if (run.target)
+        add_sentence(all, fmt::format("this run used a {} in {} time", run.target_name(),
+                                      run.target->has_virtual_time ? "virtual" : "real"));
     return all;
 }
 

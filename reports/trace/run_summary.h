@@ -25,13 +25,16 @@ struct RunStats {
 /// kChecked means that the run was executed a second time and gave the same result.
 enum class Determinism : std::uint8_t { kNotChecked, kChecked };
 
-/// Describes the real Kafka cluster that a run used. Such a run cannot be replayed.
+/// Describes the real Kafka cluster that a run used.
 struct RealTarget {
     std::string version = {};       // The Kafka version, such as "4.4.0".
     std::string java = {};          // The Java version, such as "17.0.15".
     std::int64_t nodes_cpu_ns = 0;  // The CPU time of all JVMs.
     /// The CPU time of Assize itself, which runs the network proxy, the clients and the checkers.
     std::int64_t assize_cpu_ns = 0;
+    bool has_virtual_time = false;
+    /// True if the nodes ran in virtual time, and real time did not influence them.
+    bool is_replayable = false;
 };
 
 /// Everything that reports need to know about a run, apart from its events. The content is the same
@@ -75,6 +78,7 @@ struct RunSummary {
 
     /// Returns text such as "real Kafka 4.4.0", or an empty string for a simulated run.
     std::string target_name() const { return target ? "real Kafka " + target->version : ""; }
+    bool is_replayable() const { return !target || target->is_replayable; }
 };
 
 /// Formats a hash as 16 hex digits, such as "9c1f04e2a77b0d15".

@@ -143,6 +143,7 @@ Scenario as_scenario(const Plan& plan) {
     Scenario scenario{
         .name = plan.scenario,
         .title = plan.title,
+        .on = plan.on,
         .seed = plan.seed,
         .reseed = plan.reseed,
         .bug = plan.cluster.bug,

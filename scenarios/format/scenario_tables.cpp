@@ -282,6 +282,9 @@ Fields<Scenario> fields_of(TableOf<Scenario>) {
         field<&S::name, TextCodec>("scenario", "the scenario that the plan was generated from",
                                    Presence::kRequired, In::kPlans),
         field<&S::title, TextCodec>("title", "the title, one line"),
+        field<&S::on, TextCodec>(
+            "on", "the real Kafka that runs the plan, such as kafka:4.4.0; --on overrides it",
+            In::kPlans),
         field<&S::seed, SeedCodec>(
             "seed", "the seed of all random numbers; --seed overrides it; default: 1"),
         field<&S::reseed, ExplicitCodec<ReseedPlan>>(

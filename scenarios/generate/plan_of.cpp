@@ -173,6 +173,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
     Plan plan{
         .scenario = scenario.name,
         .title = scenario.title,
+        .on = scenario.on,
         .seed = seed,
         .reseed = scenario.reseed,
         .cluster = format::cluster_of(scenario.cluster),

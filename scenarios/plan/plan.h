@@ -345,6 +345,9 @@ enum class RealClientsRole : std::uint8_t { kInstead, kBeside };
 struct Plan {
     std::string scenario;
     std::string title = {};
+    /// The real Kafka on which the plan runs, such as "kafka:4.4.0". If empty, it runs on the
+    /// model.
+    std::optional<std::string> on = std::nullopt;
     std::uint64_t seed = 1;
     std::optional<ReseedPlan> reseed = std::nullopt;
     model::ClusterConfig cluster = {};

@@ -207,7 +207,8 @@ struct Scenario {
     /// The file name without its folder and extension. A plan file stores the name explicitly.
     std::string name;
     std::string title = {};
-    std::uint64_t seed = 1;  // The default seed, which the user can override.
+    std::optional<std::string> on = std::nullopt;  // See Plan::on. Only a plan file can set this.
+    std::uint64_t seed = 1;                        // The default seed, which the user can override.
     /// A switch to another seed during the run. Only a plan file can set this, not a scenario file.
     std::optional<ReseedPlan> reseed = std::nullopt;
     /// The default planted bug, which the user can override.

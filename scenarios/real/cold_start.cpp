@@ -95,8 +95,7 @@ void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTe
     std::int32_t partition = 0;
     for (const model::NodeConfig& broker : brokers) {
         static_cast<void>(admin.end_offset(fiber, {kFirstTopic, partition}));
-        RealSocket leader(loop, RealAddress{addresses.own_address(broker.name()),
-                                            addresses.port(Service::kBroker)});
+        RealSocket leader(loop, address_of(addresses, broker.name(), Service::kBroker));
         write_and_read(fiber, leader, partition++);
     }
     const bool is_deleted = admin.delete_topic(fiber, kFirstTopic).has_value();

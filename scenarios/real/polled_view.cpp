@@ -36,8 +36,7 @@ void PolledView::poll(sim::Fiber& fiber, const std::string& node, Service servic
                                                        : &PolledView::ask_zookeeper;
     const sim::ScopeExit at_death([&] { forget(node, service); });
     while (true) {
-        RealSocket socket(loop_,
-                          RealAddress{addresses_.own_address(node), addresses_.port(service)});
+        RealSocket socket(loop_, address_of(addresses_, node, service));
         while ((this->*ask)(fiber, socket, node)) fiber.sleep(kRoundOfPolling);
         if (service != Service::kZooKeeperClient) forget(node, service);
         fiber.sleep(kRoundOfPolling);

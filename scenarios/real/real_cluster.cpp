@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <sys/resource.h>
 #include <algorithm>
 #include <fstream>
 #include <map>
@@ -16,7 +17,9 @@
 #include "scenarios/real/nodes/nodes.h"
 #include "scenarios/real/polled_view.h"
 #include "scenarios/real/proxy/proxy.h"
+#include "scenarios/real/refusals.h"
 #include "scenarios/real/view_facts.h"
+#include "scenarios/run/run_folder.h"
 #include "scenarios/target/cluster_under_test.h"
 #include "sim/facts.h"
 #include "sim/network/network.h"
@@ -38,9 +41,10 @@ constexpr std::int64_t kIdlePercentLeast = 10;
 /// process, such as a crash or a pause, is also done to its JVM.
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
 public:
-    /// Notes for the user are added to `notes` when this object is destroyed.
+    /// The nodes run in virtual time if they were prepared for it. When this object is destroyed,
+    /// it adds what it has found to `findings`.
     RealCluster(sim::Simulation& simulation, const Plan& plan, const Distribution& distribution,
-                Nodes& nodes, std::vector<std::string>& notes);
+                Nodes& nodes, RunResult& findings);
     ~RealCluster() override;
 
     sim::Result<void, std::string> open_proxy();
@@ -79,7 +83,10 @@ public:
     }
 
 private:
+    void add_host(const std::string& name, const auto& node);
     void write_clock();
+    void note_overload();
+    sim::Result<int, std::string> run_in_real_time(sim::Fiber& fiber, NodeProcess& jvm);
     bool serves() const { return image() && view_.are_all_serving(); }
     void run_node(sim::Fiber& fiber, const NodeServices& node);
     void on_event(const sim::Event& event) override;
@@ -90,12 +97,14 @@ private:
     const Plan& plan_;
     const model::ClusterConfig& config_;
     Nodes& nodes_;
-    std::vector<std::string>& notes_;
+    RunResult& findings_;
     EventLoop loop_;
+    std::optional<supervisor::Supervisor> supervisor_;  // Empty in real time.
     PolledView view_;
     ViewFacts facts_;
     std::unique_ptr<Proxy> proxy_;
     std::map<std::string, sim::Host*, std::less<>> hosts_;
+    std::map<std::string, sim::Duration> start_ups_;
     std::set<std::string, std::less<>> shutting_down_;
     /// For each node that exited by itself, a description of its last exit.
     std::map<std::string, std::string> ended_by_itself_;
@@ -107,55 +116,73 @@ private:
 };
 
 RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
-                         const Distribution& distribution, Nodes& nodes,
-                         std::vector<std::string>& notes)
+                         const Distribution& distribution, Nodes& nodes, RunResult& findings)
     : simulation_(simulation),
       plan_(plan),
       config_(plan.cluster),
       nodes_(nodes),
-      notes_(notes),
-      loop_(simulation),
+      findings_(findings),
+      loop_(simulation, nodes.addresses().folder() ? Clock::kVirtual : Clock::kReal),
       view_(loop_, config_, distribution, nodes.addresses()),
       facts_(plan, *this) {
-    for (const NodeServices& node : nodes.addresses().nodes()) {
-        hosts_[node.name] = &simulation.add_host({.name = node.name});
-    }
-    const auto limit = [&](const std::string& node, std::optional<std::int64_t> bandwidth) {
-        if (bandwidth && hosts_.contains(node))
-            simulation.network().limit_host(host(node).id(), *bandwidth);
-    };
-    for (const model::NodeConfig& node : config_.nodes) limit(node.name(), node.bandwidth);
-    std::int32_t server = 0;
-    for (const auto& node : config_.ensemble.nodes)
-        limit(model::zookeeper_name(++server), node.bandwidth);
+    for (const model::NodeConfig& node : config_.nodes) add_host(node.name(), node);
+    auto servers = config_.ensemble.nodes;
+    servers.resize(static_cast<std::size_t>(config_.zookeepers));
+    std::int32_t number = 0;
+    for (const auto& server : servers) add_host(model::zookeeper_name(++number), server);
     simulation.trace().subscribe(*this);
-    write_clock();
+    if (const PrivateFolder& sockets = nodes.addresses().folder()) {
+        supervisor_.emplace(loop_,
+                            supervisor::SupervisorOptions{sockets, nodes.folder() / kCallsFile});
+    } else {
+        write_clock();
+    }
+}
+
+void RealCluster::add_host(const std::string& name, const auto& node) {
+    sim::Host& added = simulation_.add_host({.name = name, .clock = node.clock, .disk = node.disk});
+    if (node.bandwidth) simulation_.network().limit_host(added.id(), *node.bandwidth);
+    hosts_[name] = &added;
+    start_ups_.emplace(name, node.start_up);
 }
 
 void RealCluster::write_clock() {
     left_out_at_last_line_ = loop_.left_out();
-    const std::filesystem::path& log = nodes_.node(hosts_.begin()->first).log();
     const auto ns = static_cast<double>(simulation_.now().since_origin().nanoseconds());
-    std::ofstream(log.parent_path() / kClockFile, std::ios::app)
+    std::ofstream(nodes_.folder() / kClockFile, std::ios::app)
         << fmt::format("{:.3f} ms is {}\n", ns / 1e6, utc_now_in_ms());
 }
 
 RealCluster::~RealCluster() {
     simulation_.trace().unsubscribe(*this);
     for (const auto& [node, how] : ended_by_itself_) {
-        notes_.push_back(fmt::format("{} {}: see {}", node, how, nodes_.node(node).log().string()));
+        findings_.notes.push_back(
+            fmt::format("{} {}: see {}", node, how, nodes_.node(node).log().string()));
     }
+    if (!supervisor_) {
+        note_overload();
+        return;
+    }
+    for (const std::string& each : supervisor_->unsupported) findings_.notes.push_back(each);
+    if (!supervisor_->calls.close())
+        findings_.file_errors.push_back("cannot write " + (nodes_.folder() / kCallsFile).string());
+    findings_.trace_hash = supervisor_->calls.hash();
+    findings_.target->is_replayable = supervisor_->is_repeatable;
+    findings_.target->nodes_cpu_ns = supervisor_->cpu_time.nanoseconds();
+}
+
+void RealCluster::note_overload() {
     const ProcessorTicks ticks = processor_ticks();
     const std::int64_t all = ticks.all - ticks_when_warm_.all;
     const std::int64_t idle = ticks.idle - ticks_when_warm_.idle;
     if (is_warm_ && all > 0 && idle * 100 < all * kIdlePercentLeast) {
-        notes_.push_back(fmt::format(
+        findings_.notes.push_back(fmt::format(
             "the machine was overloaded: its processors were idle for {} % of the run, so slow "
             "nodes may have changed the result",
             idle * 100 / all));
     }
     if (loop_.left_out() < sim::Duration::seconds(1)) return;
-    notes_.push_back(fmt::format(
+    findings_.notes.push_back(fmt::format(
         "the machine was busy: the clock of the run left out {} in which the nodes went on",
         to_words(sim::Duration::seconds(loop_.left_out() / sim::Duration::seconds(1)))));
 }
@@ -179,11 +206,14 @@ sim::Duration RealCluster::start() {
     }
     simulation_.add_host({.name = "cold-start"}).start("cold-start", [this](sim::Fiber& fiber) {
         while (!serves()) fiber.sleep(kLookAtJvmAfter);
-        finish_cold_start(fiber, plan_, *this, loop_, nodes_.addresses());
+        // In virtual time, a JVM is no slower at first than later.
+        if (!supervisor_) finish_cold_start(fiber, plan_, *this, loop_, nodes_.addresses());
         is_warm_ = true;
         ticks_when_warm_ = processor_ticks();
     });
-    return kStartOfJvms;
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& [node, start_up] : start_ups_) longest = std::max(longest, start_up);
+    return kStartOfJvms + longest;
 }
 
 void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
@@ -192,6 +222,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         jvm.kill();
         shutting_down_.erase(node.name);
     });
+    if (supervisor_) fiber.sleep(start_ups_.at(node.name));
     // Start a broker's JVM only after ZooKeeper has come up. A broker gives up after
     // zookeeper.connection.timeout.ms, and the ensemble may need longer than that to start.
     const bool needs_zookeeper = config_.zookeepers > 0 && node.services[0] == Service::kBroker;
@@ -199,24 +230,31 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         fiber.sleep(kLookAtJvmAfter);
     if (shutting_down_.contains(node.name)) return;
     proxy_->serve(fiber, node.name);
-    if (const auto started = jvm.start(); !started) {
-        ended_by_itself_[node.name] = fmt::format("could not be started ({})", started.error());
-        return;
-    }
     for (const Service service : node.services) {
         if (service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection)
             continue;
         fiber.spawn(
             [this, &node, service](sim::Fiber& own) { view_.poll(own, node.name, service); });
     }
+    const auto status = supervisor_ ? jvm.run(fiber, *supervisor_) : run_in_real_time(fiber, jvm);
+    if (status && shutting_down_.contains(node.name)) return;
+    ended_by_itself_[node.name] = status ? fmt::format("ended by itself with status {}", *status)
+                                         : fmt::format("could not be started ({})", status.error());
+}
+
+sim::Result<int, std::string> RealCluster::run_in_real_time(sim::Fiber& fiber, NodeProcess& jvm) {
+    TRY(jvm.start());
     while (jvm.is_running()) fiber.sleep(kLookAtJvmAfter);
-    if (shutting_down_.contains(node.name)) return;
-    ended_by_itself_[node.name] = fmt::format("ended by itself with status {}", *jvm.exit_status());
+    return *jvm.exit_status();
 }
 
 void RealCluster::on_event(const sim::Event& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {
         return facts_.on_fault(plan_.faults[static_cast<std::size_t>(began->fault)]);
+    }
+    if (const auto* lost = event.as<sim::HostLostPower>()) {
+        const std::string& name = simulation_.host(lost->host).name();
+        if (hosts_.contains(name)) nodes_.node(name).lose_power();
     }
     const auto* wiped = event.as<sim::HostWiped>();
     const bool is_paused = event.as<sim::ProcessPaused>() != nullptr;
@@ -242,8 +280,7 @@ bool RealCluster::expire_session(std::string_view broker) {
     const auto leader = zookeeper_leader();
     const auto session = proxy_->session_of(std::string(broker));
     if (!leader || !session || !process(broker).alive()) return false;
-    const Addresses& addresses = nodes_.addresses();
-    const RealAddress to{addresses.own_address(*leader), addresses.port(Service::kZooKeeperClient)};
+    const RealAddress to = address_of(nodes_.addresses(), *leader, Service::kZooKeeperClient);
     const zookeeper::ConnectRequest take_over{.timeout_ms = session->timeout_ms,
                                               .session = session->session,
                                               .password = session->password};
@@ -306,27 +343,68 @@ Plan without_simulated_machine(Plan plan) {
     return plan;
 }
 
-}  // namespace
+/// A worker of a hunt limits its files and its memory, and the nodes would inherit that. The usual
+/// limit on open files is too low, because the number of sockets grows with the square of the
+/// number of nodes.
+void lift_soft_limits() {
+    for (const auto resource : {RLIMIT_NOFILE, RLIMIT_FSIZE, RLIMIT_DATA}) {
+        rlimit limit{};
+        if (getrlimit(resource, &limit) != 0) continue;
+        limit.rlim_cur = limit.rlim_max;
+        setrlimit(resource, &limit);
+    }
+}
 
-RunResult run_on(const Plan& plan, const Distribution& distribution,
-                 const std::filesystem::path& folder, RunOptions options) {
-    const auto nodes = Nodes::prepare(distribution, plan.cluster, folder);
-    std::vector<std::string> notes;
+sim::Result<RunResult, std::string> try_to_run(const Plan& plan, RunOptions options) {
+    const Clock clock = options.real_time ? Clock::kReal : Clock::kVirtual;
+    if (const auto refusals = refusals_of(plan, "", clock); !refusals.empty())
+        return sim::Failure(refusals.front().message);
+    if (const auto obstacle = options.real_time ? std::nullopt : supervisor::find_obstacle())
+        return sim::Failure("the plan needs virtual time, but Assize " + *obstacle);
+    lift_soft_limits();
+    const KafkaChoice choice = TRY(parse_kafka_choice(*plan.on));
+    const Distribution kafka = TRY(find_distribution(choice, plan.cluster));
+    PrivateFolder temporary;
+    if (options.nodes_folder.empty()) {
+        temporary = TRY(make_private_folder());
+        options.nodes_folder = *temporary;
+    }
+    const auto nodes = TRY(Nodes::prepare(kafka, plan.cluster, options.nodes_folder, {}, clock));
+
+    RunResult findings;
+    findings.target = {.version = kafka.version,
+                       .java = kafka.java_version,
+                       .has_virtual_time = !options.real_time};
     const auto make = [&](sim::Simulation& simulation) -> ClusterResult {
-        if (!nodes) return sim::Failure(nodes.error());
-        auto made = std::make_unique<RealCluster>(simulation, plan, distribution, **nodes, notes);
+        auto made = std::make_unique<RealCluster>(simulation, plan, kafka, *nodes, findings);
         TRY(made->open_proxy());
         return made;
     };
     options.sees_nodes = false;
-    options.real_nodes = RealNodes{date_shift_of_now(), make};
-    RunResult result = run(without_simulated_machine(plan), options);
-    result.notes.insert(result.notes.end(), notes.begin(), notes.end());
-    if (nodes) {
-        (*nodes)->stop();
-        result.stats.nodes_cpu_ns = (*nodes)->cpu_time().nanoseconds();
-    }
+    options.real_nodes =
+        RealNodes{options.real_time ? date_shift_of_now() : sim::Duration::zero(), make};
+    const std::int64_t cpu_ns_before = own_cpu_ns();
+    RunResult result = run(options.real_time ? without_simulated_machine(plan) : plan, options);
+    nodes->stop();
+    result.target = findings.target;
+    result.target->assize_cpu_ns = own_cpu_ns() - cpu_ns_before;
+    if (options.real_time) result.target->nodes_cpu_ns = nodes->cpu_time().nanoseconds();
+    // Two runs are the same only if the nodes made the same calls. That includes their logs.
+    result.trace_hash ^= findings.trace_hash;
+    std::ranges::move(findings.file_errors, std::back_inserter(result.file_errors));
+    std::ranges::move(findings.notes, std::back_inserter(result.notes));
+    std::ranges::move(notes_on_ignored_settings(plan, clock), std::back_inserter(result.notes));
     return result;
+}
+
+}  // namespace
+
+RunResult run_on_kafka(const Plan& plan, RunOptions options) {
+    auto result = try_to_run(plan, std::move(options));
+    if (result) return std::move(*result);
+    RunResult failed;
+    failed.errors.push_back({result.error()});
+    return failed;
 }
 
 }  // namespace assize::scenarios::real

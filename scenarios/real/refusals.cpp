@@ -21,9 +21,9 @@ namespace assize::scenarios::real {
 
 namespace {
 
-constexpr std::string_view kNoPageCache = "a process cannot be made to lose its unsynced writes";
-constexpr std::string_view kSharedDisk = "the nodes use the disk of this machine";
-constexpr std::string_view kSharedClock = "the nodes use the clock of this machine";
+constexpr std::string_view kOnlyInVirtualTime =
+    "in real time, the nodes use the disk and the clock of this machine";
+constexpr std::string_view kNoCorruption = "the content of a real node's files cannot be damaged";
 constexpr std::string_view kNoLogins = "the nodes run without TLS, SASL and an authorizer";
 
 struct ActionRow {
@@ -35,12 +35,12 @@ struct ActionRow {
 
 // clang-format off
 constexpr auto kActionRows = std::to_array<ActionRow>({
-    {"crash"}, {"power_loss", kNoPageCache, true}, {"wipe"}, {"pause"}, {"shut_down"},
+    {"crash"}, {"power_loss", kOnlyInVirtualTime, true}, {"wipe"}, {"pause"}, {"shut_down"},
     {"expire_session"},
     {"cut"}, {"partition"}, {"ring"}, {"slow_link"}, {"stall"}, {"refuse"}, {"reset"}, {"corrupt"},
     {"message"},
-    {"disk", kSharedDisk}, {"disk_full", kSharedDisk}, {"rot_log", kSharedDisk},
-    {"clock_jump", kSharedClock, true}, {"clock_drift", kSharedClock, true},
+    {"disk", kOnlyInVirtualTime}, {"disk_full", kOnlyInVirtualTime}, {"rot_log", kNoCorruption},
+    {"clock_jump", kOnlyInVirtualTime, true}, {"clock_drift", kOnlyInVirtualTime, true},
     {"delay", "the proxy cannot delay work inside a node"},
     {"reassign"}, {"elect_leader"}, {"create_topic"}, {"delete_topic"}, {"add_partitions"},
     {"alter_topic"}, {"alter_brokers"}, {"delete_records"},
@@ -71,6 +71,11 @@ std::string_view refusal_of_action(FaultAction action) {
             if (is_withheld_from_nodes(key))
                 return "it sets a listener, a file, a class or a login";
         }
+    }
+    if (const auto* disk = std::get_if<fault::Disk>(&action)) {
+        if (std::holds_alternative<sim::disk_fault::RotsBit>(disk->fault.effect) ||
+            std::holds_alternative<sim::disk_fault::Misdirects>(disk->fault.effect))
+            return kNoCorruption;
     }
     const ActionRow& row = kActionRows[action.index()];
     const auto of_clients = [](const Target* target) { return selects_only_clients(*target); };
@@ -104,8 +109,8 @@ std::vector<SettingRow> impossible_settings(const Plan& plan) {
         {security.authorizer, "an authorizer", kNoLogins},
         {plan.cluster.first_producer_epoch != 0, "cluster.first_producer_epoch",
          "a new cluster begins with the epoch 0"},
-        {any_node_has(plan, own_clock), "the clock of a node", kSharedClock},
-        {any_node_has(plan, own_capacity), "the capacity of a disk", kSharedDisk},
+        {any_node_has(plan, own_clock), "the clock of a node", kOnlyInVirtualTime},
+        {any_node_has(plan, own_capacity), "the capacity of a disk", kOnlyInVirtualTime},
         {plan.app.has_value(), "[app]", "only the clients of the plan can drive it"},
     };
 }
@@ -120,9 +125,10 @@ bool is_fact_in(std::string_view event) {
 
 }  // namespace
 
-std::vector<FileError> refusals_of(const Plan& plan, std::string_view path) {
+std::vector<FileError> refusals_of(const Plan& plan, std::string_view path, Clock clock) {
     std::vector<FileError> refusals;
     const auto refuse = [&](int line, std::string_view name, std::string_view reason) {
+        if (reason == kOnlyInVirtualTime && clock == Clock::kVirtual) return;
         refusals.push_back({std::string(path), line, line > 0 ? 1 : 0,
                             fmt::format("{} cannot be given to a real Kafka: {}", name, reason)});
     };
@@ -147,17 +153,18 @@ std::vector<FileError> refusals_of(const Plan& plan, std::string_view path) {
     return refusals;
 }
 
-std::vector<std::string> notes_on_ignored_settings(const Plan& plan) {
+std::vector<std::string> notes_on_ignored_settings(const Plan& plan, Clock clock) {
+    const bool is_real = clock == Clock::kReal;
     const auto own_disk = [](const auto& node) { return node.disk != sim::DiskProfile{}; };
     const auto own_start = [](const auto& node) { return node.start_up > sim::Duration::zero(); };
     const auto own_cpu = [](const auto& node) { return node.cpu != model::broker::CpuProfile{}; };
     const SettingRow rows[]{
         {plan.cluster.refuses_early_fetches, "cluster.refuses_early_fetches"},
         {plan.cluster.places_in_order, "cluster.places_in_order"},
-        {plan.schedule != SchedulePlan{}, "[schedule]"},
-        {any_node_has(plan, own_disk), "the profile of a disk"},
+        {is_real && plan.schedule != SchedulePlan{}, "[schedule]"},
+        {is_real && any_node_has(plan, own_disk), "the profile of a disk"},
         {std::ranges::any_of(plan.cluster.nodes, own_cpu), "the profile of a CPU"},
-        {any_node_has(plan, own_start), "start_up"},
+        {is_real && any_node_has(plan, own_start), "start_up"},
     };
     std::vector<std::string> notes;
     for (const SettingRow& row : rows) {

@@ -8,17 +8,18 @@
 
 #include "scenarios/format/file_error.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/supervisor/event_loop.h"
 
 namespace assize::scenarios::real {
 
 /// Returns an error for each setting, fault and trigger that cannot be applied to real nodes, such
-/// as "fault 2 (power_loss) cannot be given to a real Kafka: ...". `path` is the plan's file. Only
+/// as "fault 2 (delay) cannot be given to a real Kafka: ...". `path` is the plan's file. Only
 /// errors about faults have a line number. The list is empty if the plan can run.
-std::vector<FileError> refusals_of(const Plan& plan, std::string_view path);
+std::vector<FileError> refusals_of(const Plan& plan, std::string_view path, Clock clock);
 
 /// Returns a note for each setting that real nodes ignore, because it configures the model's
 /// scheduling or hardware.
-std::vector<std::string> notes_on_ignored_settings(const Plan& plan);
+std::vector<std::string> notes_on_ignored_settings(const Plan& plan, Clock clock);
 
 /// Returns true if the target can never select a node. Clients are simulated even when the nodes
 /// are real.

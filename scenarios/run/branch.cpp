@@ -28,7 +28,9 @@ Plan before_branch_point(Plan plan) {
 }  // namespace
 
 bool can_branch(const Plan& trunk, const Plan& branch) {
-    return FaultDriver::watches_answers(trunk) == FaultDriver::watches_answers(branch) &&
+    // A forked process does not inherit the processes of real nodes.
+    return !trunk.on &&
+           FaultDriver::watches_answers(trunk) == FaultDriver::watches_answers(branch) &&
            before_branch_point(trunk) == before_branch_point(branch);
 }
 

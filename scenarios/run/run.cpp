@@ -107,6 +107,8 @@ bool is_empty_run(const Plan& plan, const RunResult& result) {
            std::ranges::none_of(plan.producers, sends);
 }
 
+RunResult (*runner_for_kafka)(const Plan&, RunOptions) = nullptr;
+
 sim::Duration date_shift_of(const RunOptions& options) {
     if (options.real_nodes) return options.real_nodes->date_shift;
     return options.external_clients ? options.external_clients->date_shift() : 0_s;
@@ -555,7 +557,17 @@ bool Run::has_to_stop() {
 
 }  // namespace
 
+void set_runner_for_kafka(RunResult (*runner)(const Plan&, RunOptions)) {
+    runner_for_kafka = runner;
+}
+
 RunResult run(const Plan& plan, const RunOptions& options) {
+    if (plan.on && !options.real_nodes) {
+        if (runner_for_kafka) return runner_for_kafka(plan, options);
+        RunResult refused;
+        refused.errors.push_back({"this program cannot run a plan on " + *plan.on});
+        return refused;
+    }
     return Run(plan, options).go();
 }
 

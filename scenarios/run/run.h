@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/verdict.h"
+#include "reports/trace/run_summary.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/exit_code.h"
 #include "sim/result.h"
@@ -53,8 +54,8 @@ struct RealNodes {
         make;
 };
 
-/// The options of a run. Only `external_clients`, `sees_nodes`, `real_nodes` and `quiet_period`
-/// change the events of the run. The other options can at most stop the run early.
+/// The options of a run. Only `external_clients`, `sees_nodes`, `real_time`, `real_nodes` and
+/// `quiet_period` change the events of the run. The other options can at most stop the run early.
 struct RunOptions {
     std::string reproduce = {};  // The command that repeats this run, for messages.
     /// The zstd-compressed file for all events. If empty, no file is written.
@@ -87,7 +88,11 @@ struct RunOptions {
     /// If false, the checkers get only the events that are also visible with real nodes (see
     /// checkers/without_nodes.h).
     bool sees_nodes = true;
-    std::optional<RealNodes> real_nodes = std::nullopt;  // Set by real::run_on().
+    /// For a plan on real Kafka, the folder that keeps the logs and settings of the nodes. If it is
+    /// empty, a temporary folder is used.
+    std::filesystem::path nodes_folder = {};
+    bool real_time = false;  // True if real nodes do not run in virtual time.
+    std::optional<RealNodes> real_nodes = std::nullopt;  // Set by real::run_on_kafka().
     bool strict = false;                                 // See Verdict::is_strict.
     /// Additional time without faults before the final check. It must not change any result.
     sim::Duration quiet_period = sim::Duration::zero();
@@ -97,7 +102,6 @@ struct RunStats {
     std::uint64_t events = 0;
     sim::Duration virtual_time = sim::Duration::zero();
     std::int64_t wall_ns = 0;
-    std::int64_t nodes_cpu_ns = 0;       // The CPU time that real nodes have used.
     std::int64_t records_acked = 0;      // Sends that the producer reported as written.
     std::int64_t records_delivered = 0;  // Does not include the records of the final check.
     std::int64_t faults = 0;             // The number of faults that started.
@@ -123,6 +127,7 @@ struct RunResult {
     checkers::Verdict verdict;
     std::uint64_t trace_hash = 0;
     RunStats stats;
+    std::optional<reports::RealTarget> target = std::nullopt;  // Empty for a run on the model.
     /// Errors such as a topic that could not be created, a cluster that did not start, or a fault
     /// that had no effect.
     std::vector<RunError> errors = {};
@@ -156,5 +161,10 @@ ExitCode exit_code_of(const RunResult& result);
 /// simulated cluster, the plan determines all events, so equal plans have equal trace hashes.
 /// Requires: No other simulation exists in this thread.
 RunResult run(const Plan& plan, const RunOptions& options = {});
+
+/// Sets the function to which run() passes the plans that name a real Kafka (Plan::on). It is not
+/// called directly, because the program `assize-run` does not contain it (see docs/adr/0020).
+/// Without it, such a plan gets an error.
+void set_runner_for_kafka(RunResult (*runner)(const Plan&, RunOptions));
 
 }  // namespace assize::scenarios

@@ -54,6 +54,8 @@ inline constexpr std::string_view kAppReportFile = "app_report.txt";
 inline constexpr std::string_view kMetricsFile = "metrics.txt";  // Written only with --metrics.
 /// The logs and settings of real Kafka nodes, if the run has any.
 inline constexpr std::string_view kNodesFolder = "nodes";
+/// The file in that folder with the nodes' system calls, if they ran in virtual time.
+inline constexpr std::string_view kCallsFile = "calls.gz";
 
 /// Returns a name such as "leader_crash-5eed41".
 std::string run_name(std::string_view scenario, std::uint64_t seed);

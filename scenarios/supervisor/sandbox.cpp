@@ -259,7 +259,7 @@ std::optional<std::string> find_obstacle() {
     Tracee(*started, sim::Duration::max()).reap();
     return copy.get() < 0 ? std::optional(failed.in_words()) : std::nullopt;
 #else
-    return "virtual time needs an x86-64 processor.";
+    return "cannot supervise programs on a processor other than x86-64.";
 #endif
 }
 

@@ -42,7 +42,8 @@ struct Sandbox {
 sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox, std::span<const int> trapped);
 
 /// Returns the reason why programs cannot be supervised on this machine, and what to do about it.
-/// Returns std::nullopt if they can. The function tries to start a sandbox.
+/// The text begins with "cannot". Returns std::nullopt if there is no such reason.
+/// The function tries to start a sandbox.
 std::optional<std::string> find_obstacle();
 
 }  // namespace assize::scenarios::supervisor

@@ -7,9 +7,9 @@
 #include <set>
 #include <string>
 
+#include "scenarios/os/call_log.h"
 #include "scenarios/os/owned_descriptor.h"
 #include "scenarios/os/private_folder.h"
-#include "scenarios/supervisor/call_log.h"
 #include "scenarios/supervisor/event_loop.h"
 #include "scenarios/supervisor/sandbox.h"
 #include "scenarios/supervisor/tracee.h"

@@ -11,6 +11,12 @@
 
 namespace assize::scenarios {
 
+/// Returns the factor by which default limits of real time grow for the plan. A run on real Kafka
+/// takes far longer than a simulated run.
+inline int slowness_of(const Plan& plan) {
+    return plan.on ? 30 : 1;
+}
+
 struct RunPlansOptions {
     int workers = 1;
     AttemptLimits limits = {};

@@ -190,8 +190,11 @@ void report_fatal_signals() {
     for (const int signal : kFatalSignals) set_handler(signal, &on_fatal_signal);
 }
 
+/// Sets only the soft limit, so that a run on real nodes can lift it.
 void limit(__rlimit_resource resource, rlim_t most) {
-    const rlimit both{.rlim_cur = most, .rlim_max = most};
+    rlimit both{};
+    getrlimit(resource, &both);
+    both.rlim_cur = std::min(most, both.rlim_max);
     setrlimit(resource, &both);
 }
 

@@ -13,7 +13,9 @@ void add_shrink(Command& command) {
     add_jobs(command, options.workers, "Parallel runs (default: one per core)");
     command.option("--property", "NAME", options.property,
                    "Keep the violation of this guarantee (default: the main violation)");
-    command.option("--seconds", "N", options.seconds, "Stop after N seconds (default: 60)")
+    command
+        .option("--seconds", "N", options.seconds,
+                "Stop after N seconds (default: 60, or 1800 on a real Kafka)")
         ->check(CLI::Range(1, 86'400));
     command.parser->add_flag_callback(
         "--strict",

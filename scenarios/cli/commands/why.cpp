@@ -9,7 +9,8 @@ void add_why(Command& command) {
     command.required("run", "RUN", options.run, "The folder of a run, a plan or a scenario");
     command
         .option("--futures", "N", options.futures,
-                "Continue the run N times from each step with other random delays (default: 8)")
+                "Continue the run N times from each step with other random delays (default: 8, or "
+                "0 on a real Kafka)")
         ->check(CLI::Range(0, 1'000));
     add_jobs(command, options.workers, "Parallel runs (default: one per core)");
 }

@@ -1,7 +1,9 @@
 #include "scenarios/cli/command_line.h"
+#include "scenarios/real/real_cluster.h"
 
 int main(int argc, char** argv) {
     using namespace assize::scenarios;
+    set_runner_for_kafka(real::run_on_kafka);
     return run_command_line(
         argc, argv,
         {{"Run a scenario", {add_init, add_run, add_list, add_sweep}},

@@ -24,7 +24,7 @@ constexpr std::uint16_t kFirstEphemeralPort = 32'768;
 
 }  // namespace
 
-sim::Result<Addresses, std::string> Addresses::reserve(const model::ClusterConfig& cluster) {
+sim::Result<Addresses, std::string> Addresses::without_ports(const model::ClusterConfig& cluster) {
     Addresses made;
     for (const model::NodeConfig& node : cluster.nodes) {
         made.nodes_.push_back({node.name(), {}});
@@ -39,6 +39,18 @@ sim::Result<Addresses, std::string> Addresses::reserve(const model::ClusterConfi
     if (made.nodes_.size() > kMostNodes) {
         return sim::Failure(fmt::format("a real cluster can have at most {} nodes", kMostNodes));
     }
+    return made;
+}
+
+sim::Result<Addresses, std::string> Addresses::in_folder(const model::ClusterConfig& cluster) {
+    Addresses made = TRY(without_ports(cluster));
+    made.ports_ = {9092, 9093, 2181, 2888, 3888};
+    made.folder_ = TRY(make_private_folder());
+    return made;
+}
+
+sim::Result<Addresses, std::string> Addresses::reserve(const model::ClusterConfig& cluster) {
+    Addresses made = TRY(without_ports(cluster));
     // Reserve each port by binding it on a fixed address. Concurrent runs use the same address, so
     // the kernel gives each port to only one run.
     sockaddr_in claimed{};
@@ -70,7 +82,7 @@ std::string Addresses::address_for(std::string_view source, std::string_view tar
 std::string Addresses::hosts_file(std::string_view node) const {
     // The hosts file must include this machine's name, because Log4j and ZooKeeper look it up.
     std::array<char, 256> machine{};
-    gethostname(machine.data(), machine.size() - 1);
+    if (!folder_) gethostname(machine.data(), machine.size() - 1);
     std::string text;
     for (const NodeServices& target : nodes_) {
         // Names normally resolve to addresses of the proxy. But a ZooKeeper server uses its own

@@ -7,6 +7,7 @@
 
 #include "model/cluster.h"
 #include "scenarios/os/owned_descriptor.h"
+#include "scenarios/os/private_folder.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::real {
@@ -41,6 +42,18 @@ public:
     /// Reserves the first free ports below 32768.
     /// Fails: No ports are free, or the cluster has more than 254 nodes.
     static sim::Result<Addresses, std::string> reserve(const model::ClusterConfig& cluster);
+    /// Returns the addresses of supervised nodes. They use Kafka's usual ports, because their
+    /// sockets are files in a folder of this run (see supervisor::SupervisorOptions::sockets).
+    /// Fails: The folder cannot be created, or the cluster has more than 254 nodes.
+    static sim::Result<Addresses, std::string> in_folder(const model::ClusterConfig& cluster);
+
+    /// Returns that folder, or null if the sockets are those of the machine.
+    const PrivateFolder& folder() const { return folder_; }
+    /// Converts an address that the nodes use to the one that this process uses for the same
+    /// socket.
+    std::string from_outside(const std::string& ip) const {
+        return folder_ ? std::string(*folder_ / ip) : ip;
+    }
 
     /// Returns the Kafka nodes in the order of the plan, followed by the ZooKeeper servers.
     const std::vector<NodeServices>& nodes() const { return nodes_; }
@@ -56,11 +69,13 @@ public:
 
 private:
     Addresses() = default;
+    static sim::Result<Addresses, std::string> without_ports(const model::ClusterConfig& cluster);
     /// Returns the node's position in nodes(), counted from 1.
     std::size_t number_of(std::string_view node) const;
 
     std::vector<NodeServices> nodes_;
-    std::vector<std::uint16_t> ports_;     // Indexed by Service.
+    std::vector<std::uint16_t> ports_;  // Indexed by Service.
+    PrivateFolder folder_;
     std::vector<OwnedDescriptor> claims_;  // A bound socket for each port.
 };
 

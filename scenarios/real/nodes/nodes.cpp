@@ -15,7 +15,9 @@
 #include "scenarios/real/nodes/formatted_disk.h"
 #include "scenarios/real/nodes/java.h"
 #include "scenarios/real/nodes/settings.h"
+#include "scenarios/supervisor/disk_copy.h"
 #include "sim/invariant.h"
+#include "sim/simulation.h"
 
 namespace assize::scenarios::real {
 namespace {
@@ -34,25 +36,87 @@ void await_jvm(NodeProcess& jvm, const std::function<bool()>& is_done) {
     for (int i = 0; i < 1200 && jvm.is_running() && !is_done(); ++i) poll(nullptr, 0, 100);
 }
 
+/// Returns the command of a node's JVM, without the node's own arguments. `archive` is as for
+/// Nodes::make(). In virtual time, the JVM sees its files under the same paths on every machine,
+/// because the paths appear in its log and influence the order of its hash tables.
+supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::path& folder,
+                            const std::filesystem::path& archive, Clock clock) {
+    supervisor::Sandbox jvm{.command = {}, .environment = {"LC_ALL=C.UTF-8"}};
+    const auto shown = [&](const std::string& name, const std::filesystem::path& real) {
+        jvm.mounts[name] = real;
+        return clock == Clock::kReal ? real
+                                     : std::filesystem::path(supervisor::kMountFolder) / name;
+    };
+    jvm.working_folder = shown("nodes", folder);
+    const auto jars = shown("kafka", distribution.jars.front().parent_path());
+    for (std::filesystem::path& jar : distribution.jars) jar = jars / jar.filename();
+    std::error_code ignored;
+    std::vector<std::string> options;
+    if (archive.empty()) options = {fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses)};
+    if (std::filesystem::exists(archive, ignored))
+        options = {"-XX:SharedArchiveFile=" + shown("classes.jsa", archive).string()};
+    if (clock == Clock::kVirtual) {
+        // With container support, the JVM would read the memory use of the real machine.
+        options.insert(options.end(), {"-XX:-UseContainerSupport", "-XX:ActiveProcessorCount=1"});
+        distribution.java = std::filesystem::canonical(distribution.java, ignored);
+    }
+    jvm.command = java_command(distribution, options);
+    return jvm;
+}
+
+/// Runs a node alone in virtual time, and shuts it down in an orderly way.
+sim::Result<void, std::string> start_and_stop(NodeProcess& jvm, const Addresses& addresses) {
+    sim::Simulation simulation({});
+    EventLoop loop(simulation, Clock::kVirtual);
+    supervisor::Supervisor supervisor(loop, {.sockets = addresses.folder()});
+    sim::Result<int, std::string> status = sim::Failure(std::string("the node did not stop"));
+    simulation.add_host({.name = "node"}).start("node", [&](sim::Fiber& fiber) {
+        status = jvm.run(fiber, supervisor);
+    });
+    loop.run_until(simulation.now() + sim::Duration::seconds(10));
+    jvm.terminate();
+    loop.run_until(simulation.now() + sim::Duration::seconds(120));
+    simulation.end();
+    return status.map([](int) {});
+}
+
 }  // namespace
+
+sim::Result<void, std::string> NodeProcess::format_blank_disk() {
+    // Rename the old data folder, because deleting it would take too long during a run.
+    std::error_code error;
+    const std::string old_disk = fmt::format("{}.disk-{}", setup_.data.string(), disks_);
+    if (std::filesystem::exists(setup_.data, error))
+        std::filesystem::rename(setup_.data, old_disk, error);
+    if (!error) std::filesystem::create_directories(setup_.data, error);
+    if (error) return sim::Failure(fmt::format("cannot make {}: {}", old_disk, error.message()));
+    return setup_.format(++disks_);
+}
+
+sim::Result<int, std::string> NodeProcess::run(sim::Fiber& fiber,
+                                               supervisor::Supervisor& supervisor) {
+    if (needs_blank_disk_) {
+        TRY(format_blank_disk());
+        if (const auto copied = supervisor::copy_to_disk(fiber, setup_.data); !copied)
+            return sim::Failure(
+                fmt::format("formatting its disk failed: {}", to_string(copied.error())));
+    } else if (has_lost_power_) {
+        TRY(supervisor::copy_from_disk(fiber, setup_.data));
+    }
+    needs_blank_disk_ = has_lost_power_ = false;
+    const auto data =
+        setup_.jvm.working_folder / setup_.data.lexically_relative(log().parent_path());
+    return supervised_.emplace(supervisor, setup_.jvm, data.lexically_normal()).run(fiber);
+}
 
 sim::Result<void, std::string> NodeProcess::start() {
     INVARIANT(!is_running(), "the last JVM of the node has ended");
-    if (needs_blank_disk_) {
-        // Rename the old data folder, because deleting it would take too long during a run.
-        std::error_code error;
-        const std::string old_disk = fmt::format("{}.disk-{}", setup_.data.string(), disks_);
-        if (std::filesystem::exists(setup_.data, error))
-            std::filesystem::rename(setup_.data, old_disk, error);
-        if (error)
-            return sim::Failure(fmt::format("cannot make {}: {}", old_disk, error.message()));
-        TRY(setup_.format(++disks_));
-        needs_blank_disk_ = false;
-    }
+    if (needs_blank_disk_) TRY(format_blank_disk());
+    needs_blank_disk_ = false;
     jvm_ = std::make_unique<ChildProcess>();
-    return jvm_->start(setup_.command, logging_to(setup_.log)).map_error([&](const auto& why) {
+    return jvm_->start(setup_.jvm.command, logging_to(log())).map_error([&](const auto& why) {
         jvm_.reset();
-        return fmt::format("cannot start {}: {}", setup_.command.front(), why);
+        return fmt::format("cannot start {}: {}", setup_.jvm.command.front(), why);
     });
 }
 
@@ -74,7 +138,7 @@ void NodeProcess::wipe() {
 }
 
 std::string NodeProcess::end_of_log() const {
-    return last_lines_of(setup_.log);
+    return last_lines_of(log());
 }
 
 Nodes::Nodes(Addresses addresses, std::filesystem::path folder)
@@ -83,32 +147,33 @@ Nodes::Nodes(Addresses addresses, std::filesystem::path folder)
 sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::prepare(const Distribution& distribution,
                                                                 const model::ClusterConfig& cluster,
                                                                 const std::filesystem::path& folder,
-                                                                const Progress& progress) {
+                                                                const Progress& progress,
+                                                                Clock clock) {
     if (const auto error = model::check(cluster)) return sim::Failure(error->message);
     if (const auto refused = refused_settings(cluster); !refused.empty()) {
         return sim::Failure(fmt::to_string(fmt::join(refused, "\n")));
     }
     // The class archive halves the startup time. Java ignores an archive that is missing or does
     // not match, so a failure here does not fail the run.
-    const std::filesystem::path archive = distribution.derived / "archive";
+    const std::filesystem::path archive =
+        distribution.derived / (clock == Clock::kReal ? "archive" : "archive-of-sandbox");
     if (distribution.java_release() >= 13) {
         std::ignore = make_once(archive, [&](const std::filesystem::path& part) {
             if (progress) progress("archiving the classes of Kafka once, for faster starts");
-            return archive_classes(distribution, part);
+            return archive_classes(distribution, part, clock);
         });
     }
-    std::error_code error;
-    const bool has_archive = std::filesystem::exists(archive / kArchiveOfClasses, error);
     return make(distribution, cluster, std::filesystem::absolute(folder),
-                has_archive ? "-XX:SharedArchiveFile=" + (archive / kArchiveOfClasses).string()
-                            : "-Xshare:auto");
+                archive / kArchiveOfClasses, clock);
 }
 
 sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution& distribution,
                                                              const model::ClusterConfig& cluster,
                                                              const std::filesystem::path& folder,
-                                                             const std::string& archive_option) {
-    auto reserved = TRY(Addresses::reserve(cluster));
+                                                             const std::filesystem::path& archive,
+                                                             Clock clock) {
+    auto reserved =
+        TRY(clock == Clock::kReal ? Addresses::reserve(cluster) : Addresses::in_folder(cluster));
     std::unique_ptr<Nodes> nodes(new Nodes(std::move(reserved), folder));
     const Addresses& addresses = nodes->addresses_;
     nodes->stop();  // Removes the data of a run that was killed.
@@ -120,11 +185,11 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
             done = write_whole_file(folder / (name + ".properties"), properties_text(settings));
         if (done) done = write_whole_file(folder / (name + ".hosts"), addresses.hosts_file(name));
         if (done) done = write_whole_file(folder / (name + ".log"), "");
-        const auto command =
-            java_command(distribution, {archive_option, "-Djdk.net.hosts.file=" + name + ".hosts",
-                                        main_class, "./" + name + ".properties"});
-        nodes->processes_.emplace(name, NodeProcess::Setup{.command = command,
-                                                           .log = folder / (name + ".log"),
+        supervisor::Sandbox jvm = jvm_for(distribution, folder, archive, clock);
+        jvm.output = folder / (name + ".log");
+        jvm.command.insert(jvm.command.end(), {"-Djdk.net.hosts.file=" + name + ".hosts",
+                                               main_class, "./" + name + ".properties"});
+        nodes->processes_.emplace(name, NodeProcess::Setup{.jvm = std::move(jvm),
                                                            .data = folder / data_folder_of(name),
                                                            .format = format});
     };
@@ -142,7 +207,8 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
     }
     for (std::int32_t server = 1; server <= cluster.zookeepers; ++server) {
         const std::string name = model::zookeeper_name(server);
-        const std::filesystem::path id_file = folder / data_folder_of(name) / "myid";
+        const std::filesystem::path id_file =
+            folder / (data_folder_of(name) + kFolderOfZooKeeper) / "myid";
         add(name, "org.apache.zookeeper.server.quorum.QuorumPeerMain",
             zookeeper_settings(cluster, server, addresses),
             [=](int) { return write_whole_file(id_file, std::to_string(server)); });
@@ -155,13 +221,15 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
 // Creates the class archive by starting a cluster of one node and shutting it down. When the JVM
 // exits, it writes the classes that it has loaded.
 sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distribution,
-                                                      const std::filesystem::path& folder) {
-    const auto nodes = TRY(make(distribution, model::ClusterConfig::combined(1), folder,
-                                fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses)));
+                                                      const std::filesystem::path& folder,
+                                                      Clock clock) {
+    const auto nodes =
+        TRY(make(distribution, model::ClusterConfig::combined(1), folder, "", clock));
     NodeProcess& jvm = nodes->node("broker-1");
     // There is no proxy, so the node must reach itself directly.
     const std::string hosts = nodes->addresses().own_address("broker-1") + " broker-1\n";
     TRY(write_whole_file(folder / "broker-1.hosts", hosts));
+    if (clock == Clock::kVirtual) return start_and_stop(jvm, nodes->addresses());
     TRY(jvm.start());
     await_jvm(jvm, [&] {
         return read_whole_file(jvm.log()).value_or("").find("Kafka Server started") !=

@@ -14,25 +14,35 @@
 #include "scenarios/os/subprocess.h"
 #include "scenarios/real/nodes/addresses.h"
 #include "scenarios/real/nodes/distribution.h"
+#include "scenarios/supervisor/supervisor.h"
 #include "sim/result.h"
 #include "sim/time.h"
 
 namespace assize::scenarios::real {
 
-/// The JVM of one node. The object survives restarts of the JVM. Only stop() waits for the JVM. A
-/// signal has no effect if the JVM is not running. The JVM is killed when this object is destroyed,
-/// or when Assize ends for any reason.
+/// The JVM of one node. The object survives restarts of the JVM. A signal has no effect if the JVM
+/// is not running. The JVM is killed when Assize ends for any reason.
+///
+/// In virtual time, run() runs the JVM, which follows its simulated process by itself. In real
+/// time, start() starts the JVM, and the caller pauses and kills it. Only stop() then waits for the
+/// JVM.
 class NodeProcess {
 public:
     struct Setup {
-        std::vector<std::string> command;
-        /// The log file, to which each start appends. Its folder is the JVM's working directory.
-        std::filesystem::path log;
+        /// In real time, only the command and the log file are used. Each start appends to that
+        /// file, and its folder is the JVM's working directory.
+        supervisor::Sandbox jvm;
         std::filesystem::path data;
         /// Creates `data` with the content of a newly formatted disk. Disks are numbered from 1.
         std::function<sim::Result<void, std::string>(int disk)> format;
     };
     explicit NodeProcess(Setup setup) : setup_(std::move(setup)) {}
+
+    /// Runs a JVM in virtual time on the disk of the fiber's host, and returns its exit status.
+    /// Fails: The operating system reports an error, or the new disk cannot be formatted.
+    sim::Result<int, std::string> run(sim::Fiber& fiber, supervisor::Supervisor& supervisor);
+    /// Makes the next JVM start with what the simulated disk has kept.
+    void lose_power() { has_lost_power_ = true; }
 
     /// Starts a JVM, which opens its ports a few seconds later.
     /// Requires: is_running() is false.
@@ -49,22 +59,25 @@ public:
     void pause() { signal(SIGSTOP); }
     void resume() { signal(SIGCONT); }
     /// Starts an orderly shutdown.
-    void terminate() { signal(SIGTERM); }
+    void terminate() { supervised_ ? supervised_->terminate() : signal(SIGTERM); }
     /// Kills the JVM. The next JVM starts with an empty disk that is formatted for the cluster.
     void wipe();
     /// Kills the JVM and waits until it has ended.
     void stop() { jvm_.reset(); }
 
-    const std::filesystem::path& log() const { return setup_.log; }
+    const std::filesystem::path& log() const { return setup_.jvm.output; }
     /// Returns the last lines of the log, for the error message about a node that exited by itself.
     std::string end_of_log() const;
 
 private:
     void signal(int number);
+    sim::Result<void, std::string> format_blank_disk();
 
     Setup setup_;
     std::unique_ptr<ChildProcess> jvm_;  // Null before the first start, and after stop().
+    std::optional<supervisor::Program> supervised_;
     bool needs_blank_disk_ = true;
+    bool has_lost_power_ = false;
     int disks_ = 0;
 };
 
@@ -76,13 +89,16 @@ public:
     /// of an earlier run in `folder`. The first call for a release or a set of features runs Java
     /// for a few seconds. Later calls use the cache.
     /// Fails: refused_settings() is not empty, Kafka rejects the features, or a write fails.
+    /// Requires: With virtual time, no simulation exists in this thread.
     static sim::Result<std::unique_ptr<Nodes>, std::string> prepare(
         const Distribution& distribution, const model::ClusterConfig& cluster,
-        const std::filesystem::path& folder, const Progress& progress = {});
+        const std::filesystem::path& folder, const Progress& progress = {},
+        Clock clock = Clock::kReal);
     Nodes(const Nodes&) = delete;
     Nodes& operator=(const Nodes&) = delete;
     ~Nodes() { stop(); }
 
+    const std::filesystem::path& folder() const { return folder_; }
     const Addresses& addresses() const { return addresses_; }
     /// Requires: addresses() contains the node.
     NodeProcess& node(std::string_view name);
@@ -97,12 +113,14 @@ public:
 
 private:
     Nodes(Addresses addresses, std::filesystem::path folder);
-    /// Like prepare(). `archive_option` is the JVM option that reads or writes a class archive.
+    /// Like prepare(). The JVMs use the class archive `archive`. If the path is empty, they write
+    /// an archive to `folder` instead.
     static sim::Result<std::unique_ptr<Nodes>, std::string> make(
         const Distribution& distribution, const model::ClusterConfig& cluster,
-        const std::filesystem::path& folder, const std::string& archive_option);
+        const std::filesystem::path& folder, const std::filesystem::path& archive, Clock clock);
     static sim::Result<void, std::string> archive_classes(const Distribution& distribution,
-                                                          const std::filesystem::path& folder);
+                                                          const std::filesystem::path& folder,
+                                                          Clock clock);
 
     Addresses addresses_;
     std::filesystem::path folder_;

@@ -1,6 +1,7 @@
 #include "scenarios/real/nodes/settings.h"
 
 #include <fmt/format.h>
+#include <filesystem>
 
 #include "model/broker/listeners.h"
 #include "model/config/key_facts.h"
@@ -43,15 +44,18 @@ void append_to_list(std::string& list, const std::string& item) {
     list += (list.empty() ? "" : ",") + item;
 }
 
+/// Returns the folder that stands for a path of the node's simulated disk. The paths in disk faults
+/// then mean the same as in the model. The result is never outside of the node's data folder.
+std::string in_data_folder(std::string_view node, const std::string& path) {
+    return data_folder_of(node) + (std::filesystem::path("/") / path).lexically_normal().string();
+}
+
 void set_folders(model::config::Settings& file, const model::config::BrokerConfig& config,
                  const std::string& node) {
-    const std::string data = data_folder_of(node);
-    if (config.metadata_log_dir) file["metadata.log.dir"] = data + "/metadata";
-    for (std::size_t i = 0; i < config.log_dirs.size(); ++i) {
-        const std::string folder = fmt::format("{}/logs-{}", data, i + 1);
-        append_to_list(file["log.dirs"], folder);
-        if (config.metadata_log_dir == config.log_dirs[i]) file["metadata.log.dir"] = folder;
-    }
+    if (config.metadata_log_dir)
+        file["metadata.log.dir"] = in_data_folder(node, *config.metadata_log_dir);
+    for (const std::string& each : config.log_dirs)
+        append_to_list(file["log.dirs"], in_data_folder(node, each));
 }
 
 void set_listeners(model::config::Settings& file, const model::NodeConfig& node,
@@ -143,7 +147,7 @@ model::config::Settings zookeeper_settings(const model::ClusterConfig& cluster, 
         {"syncLimit", std::to_string(ensemble.sync_limit)},
         {"snapCount", std::to_string(ensemble.snap_count)},
         {"commitLogCount", std::to_string(ensemble.commit_log_count)},
-        {"dataDir", data_folder_of(name)},
+        {"dataDir", data_folder_of(name) + kFolderOfZooKeeper},
         {"clientPortAddress", addresses.own_address(name)},
         {"clientPort", std::to_string(addresses.port(Service::kZooKeeperClient))},
         {"maxClientCnxns", "0"},

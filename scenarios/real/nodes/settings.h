@@ -20,6 +20,8 @@ bool is_withheld_from_nodes(std::string_view key);
 /// proxy.
 std::vector<std::string> refused_settings(const model::ClusterConfig& cluster);
 
+inline constexpr const char* kFolderOfZooKeeper = "/zookeeper";  // In its data folder.
+
 /// Returns the folder for all data of a node, relative to the folder of the nodes.
 std::string data_folder_of(std::string_view node);
 

@@ -1,7 +1,5 @@
 #include "scenarios/real/proxy/proxy.h"
 
-#include <sys/resource.h>
-
 #include <algorithm>
 #include <utility>
 
@@ -36,20 +34,10 @@ Relayed relayed_as(Service service, Relayed with_kafka) {
     return service == Service::kZooKeeperClient ? Relayed::kFrames : with_kafka;
 }
 
-/// Raises the limit on open files. The usual soft limit is 1024, and the number of sockets grows
-/// with the square of the number of nodes.
-void allow_all_descriptors() {
-    rlimit files{};
-    if (getrlimit(RLIMIT_NOFILE, &files) != 0) return;
-    files.rlim_cur = files.rlim_max;
-    setrlimit(RLIMIT_NOFILE, &files);
-}
-
 }  // namespace
 
 sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(EventLoop& loop,
                                                              const Addresses& addresses) {
-    allow_all_descriptors();
     std::unique_ptr<Proxy> proxy(new Proxy(loop, addresses));
     for (const NodeServices& source : addresses.nodes()) {
         const bool is_zookeeper =
@@ -59,7 +47,8 @@ sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(EventLoop& loop,
             for (const Service service : target.services) {
                 if (is_within_ensemble(service) != is_zookeeper) continue;
                 auto port = TRY(serve::ListeningPort::open(
-                    addresses.address_for(source.name, target.name), addresses.port(service)));
+                    addresses.from_outside(addresses.address_for(source.name, target.name)),
+                    addresses.port(service)));
                 auto watch = std::make_unique<EventLoop::Watch>(loop, port.descriptor());
                 proxy->exits_.push_back(
                     {source.name, target.name, service, std::move(port), std::move(watch)});
@@ -98,7 +87,7 @@ std::optional<model::zookeeper::ConnectResponse> Proxy::session_of(
 }
 
 void Proxy::accept_simulated(sim::Fiber& fiber, const std::string& node, Service service) {
-    const RealAddress own{addresses_.own_address(node), addresses_.port(service)};
+    const RealAddress own = address_of(addresses_, node, service);
     for (;;) {
         while (!serve::is_listened_on(own.ip, own.port)) fiber.sleep(kClosedPortInterval);
         auto listener = fiber.host().simulation().network().listen(fiber, simulated_port(service));

@@ -10,16 +10,22 @@
 #include <vector>
 
 #include "model/wire/frame.h"
+#include "scenarios/real/nodes/addresses.h"
 #include "scenarios/supervisor/event_loop.h"
 #include "sim/network/error.h"
 
 namespace assize::scenarios::real {
 
-/// A numeric address of this machine.
+/// An address of this machine, in the form of os/listening_port.h.
 struct RealAddress {
     std::string ip;
     std::uint16_t port;
 };
+
+/// Returns the address on which a node itself listens.
+inline RealAddress address_of(const Addresses& addresses, std::string_view node, Service service) {
+    return {addresses.from_outside(addresses.own_address(node)), addresses.port(service)};
+}
 
 /// A real TCP connection that fibers can use. It bypasses the simulated network, so faults do not
 /// affect it and the trace does not show it. One fiber may send while another receives. The

@@ -57,7 +57,7 @@ void slow_down_nodes(Plan& plan) {
 /// trigger faults, because such triggers can be replaced.
 std::vector<FileError> lasting_refusals(Plan plan, std::string_view path) {
     for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
-    return real::refusals_of(plan, path);
+    return real::refusals_of(plan, path, Clock::kVirtual);
 }
 
 sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string_view caveat) {

@@ -113,7 +113,7 @@ LoadError needs_plan_of_hunt(const std::filesystem::path& folder) {
 }
 
 void say_if_real_run(const std::string& folder, const CommonOptions& common) {
-    if (!refuse_real_run(folder)) return;
+    if (!refuse_unrepeatable_run(folder)) return;
     const auto run = read_saved_run(folder);
     say(common,
         fmt::format(

@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/real/real_cluster.h"
 #include "scenarios/real/refusals.h"
+#include "scenarios/supervisor/sandbox.h"
 
 namespace assize::scenarios {
 
@@ -46,27 +46,30 @@ sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, con
     return std::move(*found);
 }
 
-sim::Result<RealRun, LoadError> prepare_real_run(const std::string& on, const Plan& plan,
-                                                 const std::string& path,
-                                                 const CommonOptions& common) {
-    const auto choice = TRY(real::parse_kafka_choice(on).map_error(bad_usage));
-    std::vector<std::string> refusals;
-    for (const FileError& each : real::refusals_of(plan, path)) refusals.push_back(to_string(each));
-    if (!refusals.empty())
-        return sim::Failure(bad_input(fmt::format("{}", fmt::join(refusals, "\n"))));
-    const auto found = TRY(find_kafka(on, plan, common));
-    const auto run_on_kafka = [kafka = found, &common](const Plan& given,
-                                                       const std::filesystem::path& folder,
-                                                       RunOptions options) {
-        say_step(common, fmt::format("starting Kafka {}; the run takes real time", kafka.version));
-        RunResult result = real::run_on(given, kafka, folder, std::move(options));
-        for (std::string& note : real::notes_on_ignored_settings(given))
-            result.notes.push_back(std::move(note));
-        return result;
-    };
-    return RealRun{.on = to_string(choice),
-                   .target = {.version = found.version, .java = found.java_version},
-                   .run = run_on_kafka};
+Clock choose_clock(bool real_time) {
+    if (real_time) return Clock::kReal;
+    const auto obstacle = supervisor::find_obstacle();
+    if (!obstacle) return Clock::kVirtual;
+    fmt::print(
+        stderr,
+        "assize: Kafka runs in real time, so the seed does not determine the run. Assize {}\n",
+        *obstacle);
+    return Clock::kReal;
+}
+
+sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
+                                              const CommonOptions& common) {
+    auto choice = TRY(real::parse_kafka_choice(*plan.on).map_error(bad_usage));
+    const Clock clock = choose_clock(real_time);
+    real_time = clock == Clock::kReal;
+    if (const auto refusals = real::refusals_of(plan, path, clock); !refusals.empty())
+        return sim::Failure(bad_input(to_string(refusals)));
+    const auto kafka = TRY(find_kafka(*plan.on, plan, common));
+    if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
+    plan.on = to_string(choice);
+    say_step(common, fmt::format("starting Kafka {} in {} time", kafka.version,
+                                 real_time ? "real" : "virtual"));
+    return {};
 }
 
 }  // namespace assize::scenarios

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "scenarios/real/nodes/distribution.h"
+#include "scenarios/supervisor/event_loop.h"
 #include "scenarios/tools/run/run_command.h"
 
 namespace assize::scenarios {
@@ -17,10 +18,12 @@ namespace assize::scenarios {
 sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, const Plan& plan,
                                                       const CommonOptions& common);
 
-/// Finds the real Kafka installation that `assize run --on` names, and prepares it for the plan.
-/// PrepareRealRun documents the errors.
-sim::Result<RealRun, LoadError> prepare_real_run(const std::string& on, const Plan& plan,
-                                                 const std::string& path,
-                                                 const CommonOptions& common);
+/// Returns the clock for runs on real Kafka. If the machine does not allow virtual time, prints the
+/// reason and returns Clock::kReal.
+Clock choose_clock(bool real_time);
+
+/// See PrepareRealRun.
+sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
+                                              const CommonOptions& common);
 
 }  // namespace assize::scenarios

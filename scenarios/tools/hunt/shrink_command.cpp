@@ -88,8 +88,9 @@ Shrunk shrink_live(const FailingPlan& failing, const ShrinkCommandOptions& optio
                    const std::function<void(const Shrunk&)>& write, const CommonOptions& common) {
     ProgressLine progress(common, "shrinking");
     Shrunk so_far{.plan = failing.plan, .failure = failing.failure};
-    ShrinkOptions how{
-        .workers = options.workers, .limits = options.limits, .wall_seconds = options.seconds};
+    ShrinkOptions how{.workers = options.workers,
+                      .limits = options.limits,
+                      .wall_seconds = options.seconds.value_or(60 * slowness_of(failing.plan))};
     how.judged = options.limits.judged;
     how.interrupted = [&] {
         progress.show([&] { return how_far(failing.plan, so_far); });
@@ -150,7 +151,7 @@ reports::Document shrunk_document(const Shrunk& shrunk, const Plan& original,
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
                                                       const std::string& property,
                                                       const AttemptLimits& limits) {
-    if (auto real = refuse_real_run(run_or_plan)) return sim::Failure(std::move(*real));
+    if (auto real = refuse_unrepeatable_run(run_or_plan)) return sim::Failure(std::move(*real));
     const std::string path = plan_path_of(run_or_plan);
     auto plan = TRY(read_only_plan(path));
     Outcome outcome = run_once(plan, limits);

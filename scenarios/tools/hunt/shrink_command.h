@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "scenarios/batch/attempt.h"
@@ -33,7 +34,7 @@ struct ShrinkCommandOptions {
     std::string out;
     std::string property;
     int workers = number_of_cores();
-    int seconds = 60;
+    std::optional<int> seconds = std::nullopt;  // The default is 60 times slowness_of().
     /// The options that decide whether a run fails. By default, a known Kafka bug counts as a
     /// failure, as it does in `assize run`.
     AttemptLimits limits = {.caveats = {}};

@@ -12,6 +12,7 @@
 #include "scenarios/console/build_info.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/os/subprocess.h"
+#include "scenarios/supervisor/sandbox.h"
 #include "scenarios/tools/info/info_commands.h"
 #include "scenarios/tools/info/machine_info.h"
 #include "scenarios/tools/run/scenario_library.h"
@@ -59,6 +60,8 @@ struct DoctorReport {
     /// installed binary. It is std::nullopt if dpkg is not available.
     std::optional<std::vector<Package>> packages;
     std::vector<std::string> missing;  // The names of the missing packages.
+    /// The reason why real Kafka cannot run in virtual time on this machine, if there is one.
+    std::optional<std::string> obstacle = supervisor::find_obstacle();
 };
 
 // Draws a test picture in each format, and returns the error or an empty string. Graphviz loads its
@@ -104,6 +107,11 @@ reports::Document doctor_document(const DoctorReport& report) {
     if (!report.packages)
         document.paragraph(
             "The packages could not be checked, because dpkg-query is not installed.");
+    if (report.obstacle) {
+        document.paragraph(
+            "A real Kafka can run only in real time here. Assize " + *report.obstacle,
+            reports::Tone::kUnsure);
+    }
     document.footer();
     document.table(
         {},
@@ -112,7 +120,8 @@ reports::Document doctor_document(const DoctorReport& report) {
          {"Kernel", report.machine.kernel},
          {"Processor", fmt::format("{}, {} cores", report.machine.processor, report.machine.cores)},
          {"Scenarios", or_else(library_folder().string(), "not found")},
-         {"Pictures", or_else(report.picture_error, "svg, png, pdf")}});
+         {"Pictures", or_else(report.picture_error, "svg, png, pdf")},
+         {"Virtual time", report.obstacle ? "not available" : "available for real processes"}});
 
     std::vector<Document::Row> libraries;
     for (const Dependency& each : report.build.dependencies)
@@ -161,6 +170,7 @@ void print_doctor_json(const DoctorReport& report) {
         {"installed", is_installed()},
         {"scenarios", or_null(library_folder().string())},
         {"picture_error", or_null(report.picture_error)},
+        {"virtual_time_error", or_null(report.obstacle.value_or(""))},
         {"dependencies", dependencies},
         {"packages", packages},
         {"missing", report.missing},

@@ -41,7 +41,7 @@ bool breaks(const checkers::Verdict& verdict, const std::string& property) {
 /// fault is removed.
 sim::Result<ExaminedRun, LoadError> nearest_passing_run(const ExaminedRun& failed,
                                                         const CommonOptions& common) {
-    if (auto real = refuse_real_run(failed.path)) return sim::Failure(std::move(*real));
+    if (auto real = refuse_unrepeatable_run(failed.path)) return sim::Failure(std::move(*real));
     const checkers::PropertyVerdict* leading = failed.summary.verdict.leading();
     if (!leading || !leading->has_violation()) {
         return sim::Failure(

@@ -51,7 +51,7 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
     const std::string plan_path = (fs::path(path) / kPlanFile).string();
     if (has_session(plan_path)) return sim::Failure(needs_standalone_plan(plan_path));
     auto plan = TRY(load_plan({.path = plan_path}));
-    if (!fs::exists(fs::path(path) / kTraceFile, ignored) && !refuse_real_run(path))
+    if (!fs::exists(fs::path(path) / kTraceFile, ignored) && !refuse_unrepeatable_run(path))
         return examine(plan, plan_path, common);
     auto saved = read_saved_run(path);
     if (!saved) return sim::Failure(bad_input(std::move(saved.error())));

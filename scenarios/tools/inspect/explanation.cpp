@@ -110,7 +110,7 @@ std::optional<Explanation> explain(const Plan& plan, const std::string& property
     Explanation explanation{.failure = *failure};
     const ShrinkOptions search{.workers = options.workers,
                                .interrupted = options.interrupted,
-                               .wall_seconds = options.wall_seconds,
+                               .wall_seconds = options.wall_seconds * slowness_of(plan),
                                .judged = options.judged};
     explanation.needed = faults_needed_to_violate(plan, property, search);
     explanation.steps = likelihoods_around(plan, property, steps, options);

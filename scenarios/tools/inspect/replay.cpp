@@ -50,7 +50,7 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
     // Load the saved verdict only for plan.toml. The folder may also contain a minimized plan,
     // which produces different events.
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
-    if (auto real = refuse_real_run(saved.folder)) return sim::Failure(std::move(*real));
+    if (auto real = refuse_unrepeatable_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
     const auto text = TRY(read_text(verdict));
     auto summary = reports::read_verdict_json(text, verdict, checkers::list_caveats());
@@ -71,7 +71,7 @@ sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
 
 /// Describes how the replay differs from the saved run.
 std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
-                         const reports::EventLog& log) {
+                         const LiveRun& again) {
     std::string what = fmt::format(
         "the replay differs from the saved run (trace hash {} before, {} now)",
         reports::hash_text(saved.summary->trace_hash), reports::hash_text(now.trace_hash));
@@ -81,7 +81,9 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
     }
     const auto before = read_events_in(saved.folder, saved.summary->verdict);
     if (!before) return what + "\n  the saved trace cannot be read: " + before.error();
-    return what + "\n  " + first_difference(before->log, log).value_or("all events are the same");
+    return what + "\n  " +
+           first_difference(before->log, again.log).value_or("all events are the same") +
+           difference_in_nodes(saved.folder / kNodesFolder, again);
 }
 
 }  // namespace
@@ -126,8 +128,10 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     }
     reports::RunSummary summary = summary_of(*plan, saved->plan_path, again.result, reproduce);
     const bool is_same = !saved->summary || saved->summary->trace_hash == summary.trace_hash;
-    if (saved->summary && is_same) summary.determinism = reports::Determinism::kChecked;
+    if (saved->summary && is_same && summary.is_replayable())
+        summary.determinism = reports::Determinism::kChecked;
     if (!is_same) summary.exit_code.reset();
+    if (!is_same && summary.target) summary.target->is_replayable = false;
     if (!is_served) find_needed_faults(*plan, summary);
     print_report(summary, again, common);
     print_plan_errors(saved->plan_path, again.result);
@@ -139,7 +143,7 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
                     "the traces were not compared, because a limit stopped one of the runs");
     }
     if (is_same || is_partial) return exit_code_of(again.result);
-    return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again.log));
+    return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again));
 }
 
 }  // namespace assize::scenarios

@@ -264,7 +264,8 @@ reports::Story story_for(ExaminedRun& run, Explanation& explanation,
 }  // namespace
 
 ExitCode run_why(const WhyOptions& command, const CommonOptions& common) {
-    if (const auto real = refuse_real_run(command.run)) return print_error(real->code, real->why);
+    if (const auto real = refuse_unrepeatable_run(command.run))
+        return print_error(real->code, real->why);
     auto run = examine(command.run, common);
     if (!run) return print_error(run.error());
     const checkers::PropertyVerdict* property = violated_in(*run);
@@ -272,7 +273,8 @@ ExitCode run_why(const WhyOptions& command, const CommonOptions& common) {
         return print_error(ExitCode::kUsage,
                            fmt::format("{} has no failure to explain", run->path));
     }
-    ExplainOptions options{.workers = command.workers, .futures = command.futures};
+    ExplainOptions options{.workers = command.workers,
+                           .futures = command.futures.value_or(run->plan.on ? 0 : 8)};
     if (property->promise != checkers::Promise::kPromised || property->caveat) {
         options.judged = Judged::kAll;
     }

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <optional>
 #include <string>
 
 #include "scenarios/console/common_options.h"
@@ -11,8 +12,9 @@ namespace assize::scenarios {
 /// The options of `assize why`.
 struct WhyOptions {
     std::string run;
-    /// The number of reruns with different random numbers for each step of the failure.
-    int futures = 8;
+    /// The number of reruns with different random numbers for each step of the failure. The
+    /// default is 8 on the model, and 0 on a real Kafka.
+    std::optional<int> futures = std::nullopt;
     int workers = number_of_cores();
 };
 

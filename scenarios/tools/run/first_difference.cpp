@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "reports/trace/trace_reader.h"
+#include "scenarios/os/call_log.h"
 
 namespace assize::scenarios {
 
@@ -91,6 +92,12 @@ std::optional<std::string> first_difference(const EventLog& one, const EventLog&
     if (!*found) return std::nullopt;
     return fmt::format("event #{} is the first that differs\n  first   {}\n  second  {}",
                        (*found)->same + 1, (*found)->one, (*found)->other);
+}
+
+std::string difference_in_nodes(const std::filesystem::path& earlier, const LiveRun& run) {
+    if (!run.nodes_folder) return "";
+    const auto call = first_different_call(earlier / kCallsFile, *run.nodes_folder / kCallsFile);
+    return call ? "\n  in the nodes, " + *call : "";
 }
 
 }  // namespace assize::scenarios

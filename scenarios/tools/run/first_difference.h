@@ -1,10 +1,12 @@
 #pragma once
 
 #include <cstddef>
+#include <filesystem>
 #include <optional>
 #include <string>
 
 #include "reports/trace/event_log.h"
+#include "scenarios/tools/run/live_run.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -27,5 +29,10 @@ sim::Result<std::optional<FirstDifference>, std::string> find_first_difference(
 /// in both runs. Returns std::nullopt if the runs are equal.
 std::optional<std::string> first_difference(const reports::EventLog& one,
                                             const reports::EventLog& other);
+
+/// Returns a further line that names the first system call in which the real nodes of a run differ
+/// from those of an earlier run, whose folder of nodes is given. Returns an empty string if there
+/// is no such call.
+std::string difference_in_nodes(const std::filesystem::path& earlier, const LiveRun& run);
 
 }  // namespace assize::scenarios

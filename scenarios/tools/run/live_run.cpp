@@ -203,6 +203,11 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         of_files.file_errors.push_back(origin.error());
         origin = reports::EventLog::Origin{};
     }
+    if (plan.on) {
+        live_run.nodes_folder = options.nodes_folder.empty()
+                                    ? make_private_folder().value_or(nullptr)
+                                    : std::make_shared<std::filesystem::path>(options.nodes_folder);
+    }
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
                            .trace_file = origin->file.string(),
@@ -210,6 +215,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
                            .caveats = options.caveats,
                            .on_begin = options.on_begin,
                            .sees_nodes = options.sees_nodes,
+                           .nodes_folder = live_run.nodes_folder ? *live_run.nodes_folder : "",
+                           .real_time = options.real_time,
                            .strict = options.strict};
     const auto outline = std::make_shared<reports::RunOutline>();
     run_options.observers.push_back([&](sim::Trace& trace) {
@@ -223,7 +230,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         progress.show([&] {
             return fmt::format("{} events, {} s of {} time", outline->events,
                                outline->last_ns / sim::Duration::seconds(1).nanoseconds(),
-                               options.run_on_nodes ? "real" : "simulated");
+                               options.real_time ? "real" : "simulated");
         });
         return InterruptGuard::is_interrupt_requested();
     };
@@ -241,8 +248,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return limit_guard.step(events) && !options.ends_itself;
     };
     run_options.on_last_event = [&] { limit_guard.stop_timer(); };
-    live_run.result =
-        options.run_on_nodes ? options.run_on_nodes(plan, run_options) : run(plan, run_options);
+    live_run.result = run(plan, run_options);
     for (const std::string& note : of_files.notes) live_run.result.notes.push_back(note);
     for (const std::string& error : of_files.file_errors)
         live_run.result.file_errors.push_back(error);

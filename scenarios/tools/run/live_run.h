@@ -11,6 +11,7 @@ class OutlineRecorder;
 
 #include "reports/trace/event_log.h"
 #include "scenarios/console/common_options.h"
+#include "scenarios/os/private_folder.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_folder.h"
@@ -28,6 +29,8 @@ struct LiveRun {
     bool is_brief = false;
     /// True if the run reached a limit. The first note of the result names the limit.
     bool is_at_limit = false;
+    /// The folder with the logs of real nodes. A temporary folder lives as long as this pointer.
+    PrivateFolder nodes_folder = nullptr;
 };
 
 struct LiveOptions {
@@ -54,9 +57,10 @@ struct LiveOptions {
     /// file (see LiveRun::is_brief). For a long run, the callback is not called, and an excerpt of
     /// the events is always read.
     std::function<bool(const RunResult&)> is_brief = {};
-    bool sees_nodes = true;  // See RunOptions.
-    /// Runs the plan on real Kafka nodes. If empty, run() runs the plan on the model.
-    std::function<RunResult(const Plan&, const RunOptions&)> run_on_nodes = {};
+    // See RunOptions for these three members.
+    bool sees_nodes = true;
+    std::filesystem::path nodes_folder = {};
+    bool real_time = false;
     bool strict = false;  // True with --strict. See Verdict::is_strict.
     /// Called after the run to modify the result. The verdict is then recomputed, before `is_brief`
     /// is called.

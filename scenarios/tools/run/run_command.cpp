@@ -15,34 +15,30 @@ namespace assize::scenarios {
 namespace {
 
 LiveOptions live_options_of(const RunCommandOptions& options, const std::string& reproduce,
-                            const RunFolder& folder, const RealRun* kafka) {
-    LiveOptions live{.reproduce = reproduce,
-                     .trace_file = folder.path_of(kTraceFile).string(),
-                     .history_file = folder.path_of(kHistoryFile).string(),
-                     .limits = options.limits,
-                     .caveats = options.caveats,
-                     .metrics_file = options.metrics.file_in(folder.path()),
-                     .sees_nodes = !options.clients_only,
-                     .strict = options.strict};
-    if (!kafka) return live;
-    live.run_on_nodes = [kafka, nodes = folder.path_of(kNodesFolder)](const Plan& plan,
-                                                                      const RunOptions& given) {
-        return kafka->run(plan, nodes, given);
-    };
-    return live;
+                            const RunFolder& folder) {
+    return {.reproduce = reproduce,
+            .trace_file = folder.path_of(kTraceFile).string(),
+            .history_file = folder.path_of(kHistoryFile).string(),
+            .limits = options.limits,
+            .caveats = options.caveats,
+            .metrics_file = options.metrics.file_in(folder.path()),
+            .sees_nodes = !options.clients_only,
+            .nodes_folder = folder.path_of(kNodesFolder),
+            .real_time = options.real_time,
+            .strict = options.strict};
 }
 
-/// Runs the plan on a real Kafka, or on the model if `kafka` is null.
-ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kafka,
-                  const RunCommandOptions& options, const CommonOptions& common) {
+ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
+                  const CommonOptions& common) {
     StepTimer phases(common.verbose);
     std::string reproduce = command_for(choice, plan.seed);
-    if (kafka) reproduce += " --on " + for_shell(kafka->on);
+    if (options.on) reproduce += " --on " + for_shell(*options.on);
+    if (options.real_time) reproduce += " --real-time";
     if (options.clients_only) reproduce += " --clients-only";
-    const std::string name = run_name(plan.scenario, plan.seed) + (kafka ? "-kafka" : "");
+    const std::string name = run_name(plan.scenario, plan.seed) + (plan.on ? "-kafka" : "");
     // Lock the folder, because real nodes store their data in it while they run.
     sim::Result<OwnedDescriptor, std::string> lock = OwnedDescriptor();
-    if (kafka) lock = lock_folder(std::filesystem::path(options.out) / name);
+    if (plan.on) lock = lock_folder(std::filesystem::path(options.out) / name);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     auto folder = RunFolder::create(options.out, name);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
@@ -54,18 +50,13 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
         return print_error(ExitCode::kCannotWrite, *folder->error());
     phases.done("the plan");
 
-    LiveRun live_run = run_live(plan, live_options_of(options, reproduce, *folder, kafka), common);
+    LiveRun live_run = run_live(plan, live_options_of(options, reproduce, *folder), common);
     phases.done("the run");
     if (!live_run.result.has_verdict()) {
         return print_run_error(plan, choice.path, live_run.result, reproduce);
     }
 
     reports::RunSummary summary = summary_of(plan, choice.path, live_run.result, reproduce);
-    if (kafka) {
-        summary.target = kafka->target;
-        summary.target->nodes_cpu_ns = live_run.result.stats.nodes_cpu_ns;
-        summary.target->assize_cpu_ns = own_cpu_ns();
-    }
     ExitCode determinism = ExitCode::kHeld;
     if (options.check_determinism && !live_run.result.stopped_early) {
         const LiveRun second = run_live(
@@ -77,11 +68,14 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
         determinism = second.result.stopped_early ? ExitCode::kUndecided
                                                   : compare_runs(plan, live_run, second, reproduce);
         const bool is_same = determinism == ExitCode::kHeld;
-        if (is_same) summary.determinism = reports::Determinism::kChecked;
+        if (summary.target && determinism == ExitCode::kNonDeterminism)
+            summary.target->is_replayable = false;
+        if (is_same && summary.is_replayable())
+            summary.determinism = reports::Determinism::kChecked;
         phases.done("the second run");
     }
     if (determinism != ExitCode::kHeld) summary.exit_code.reset();
-    if (!kafka) find_needed_faults(plan, summary);
+    find_needed_faults(plan, summary);
     phases.done("the runs without each fault");
     write_reports(*folder, summary, live_run, plan_text, phases);
     print_report(summary, live_run, common);
@@ -96,14 +90,26 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RealRun* kaf
 ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& common) {
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
-    const auto plan = load_plan(*choice);
+    auto plan = load_plan(*choice);
     if (!plan) return print_error(plan.error());
-    if (!options.on) return run_plan(*plan, *choice, nullptr, options, common);
-    if (!options.prepare_real_run)
-        return print_error(ExitCode::kUsage, "--on needs the whole program: ./assize run");
-    const auto kafka = options.prepare_real_run(*options.on, *plan, choice->path, common);
-    if (!kafka) return print_error(kafka.error());
-    return run_plan(*plan, *choice, &*kafka, options, common);
+    if (options.on) plan->on = options.on == "model" ? std::nullopt : options.on;
+    if (!plan->on && options.real_time)
+        return print_error(ExitCode::kUsage,
+                           "--real-time is only for a run with --on kafka:VERSION");
+    if (!plan->on) return run_plan(*plan, *choice, options, common);
+    if (!options.prepare_real_run) {
+        return print_error(
+            ExitCode::kUsage,
+            "a run on Kafka needs the whole program: ./assize run --on " + *plan->on);
+    }
+    if (options.metrics.file || options.clients_only)
+        return print_error(ExitCode::kUsage, "--metrics and --clients-only are only for the model");
+    RunCommandOptions chosen = options;
+    const auto prepared = options.prepare_real_run(*plan, chosen.real_time, choice->path, common);
+    if (!prepared) return print_error(prepared.error());
+    if (chosen.real_time && options.check_determinism)
+        return print_error(ExitCode::kUsage, "--check-determinism needs virtual time");
+    return run_plan(*plan, *choice, chosen, common);
 }
 
 ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& second,
@@ -111,11 +117,12 @@ ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& sec
     if (second.result.trace_hash == first.result.trace_hash) return ExitCode::kHeld;
     return print_error(
         ExitCode::kNonDeterminism,
-        fmt::format("two runs of the same plan differ, with seed {}: {}\nReproduce:  {} "
+        fmt::format("two runs of the same plan differ, with seed {}: {}{}\nReproduce:  {} "
                     "--check-determinism",
                     seed_text(plan.seed),
                     first_difference(first.log, second.log)
                         .value_or("their trace hashes differ, but their events do not"),
+                    first.nodes_folder ? difference_in_nodes(*first.nodes_folder, second) : "",
                     reproduce));
 }
 

@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "reports/trace/run_summary.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/tools/run/live_run.h"
@@ -13,26 +12,18 @@
 
 namespace assize::scenarios {
 
-/// A real Kafka installation that is ready to run a plan. No node has been started yet.
-struct RealRun {
-    std::string on;  // The value of --on that selects this installation.
-    /// Describes this Kafka installation for the reports. The CPU times in it are not set yet.
-    reports::RealTarget target;
-    /// Called instead of the model's run(). The logs and settings of the nodes remain in the
-    /// folder.
-    std::function<RunResult(const Plan&, const std::filesystem::path&, RunOptions)> run;
-};
-
-/// Finds the Kafka installation that `on` names, and prepares it for the plan from the file `path`.
+/// Finds the Kafka that the plan from the file `path` names, and makes a folder in that name
+/// absolute. Sets `real_time` if this machine does not allow virtual time, and says why.
 /// Fails: find_kafka() fails, or the plan has parts that cannot run on real nodes. In the second
 /// case, the error is kBadInput and lists these parts.
-using PrepareRealRun = sim::Result<RealRun, LoadError>(const std::string& on, const Plan& plan,
-                                                       const std::string& path,
-                                                       const CommonOptions& common);
+using PrepareRealRun = sim::Result<void, LoadError>(Plan& plan, bool& real_time,
+                                                    const std::string& path,
+                                                    const CommonOptions& common);
 
 /// The options of `assize run`.
 struct RunCommandOptions : PlanOptions {
     std::optional<std::string> on = std::nullopt;
+    bool real_time = false;
     bool clients_only = false;
     bool check_determinism = false;
     Limits limits = {};

@@ -127,13 +127,15 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .reproduce = reproduce,
             .stopped_early = result.stopped_early,
             .verdict = result.verdict,
+            .target = result.target,
             .completed = !result.stopped_early,
             .exit_code = static_cast<int>(exit_code_of(result))};
 }
 
 void find_needed_faults(const Plan& plan, reports::RunSummary& summary) {
     const bool has_effect = reports::has_effect(reports::headline_of(summary.verdict));
-    if (!has_effect || summary.stopped_early || summary.stats.faults == 0) return;
+    // On real Kafka, the additional runs would take minutes. `assize why` does them.
+    if (plan.on || !has_effect || summary.stopped_early || summary.stats.faults == 0) return;
     const InterruptGuard guard;
     summary.needed_faults =
         faults_needed_for(plan, summary.verdict, summary.stats.events, kEventsOfReruns,

@@ -66,15 +66,19 @@ sim::Result<reports::Excerpt, std::string> read_events_in(const fs::path& folder
     return read_events(origin, verdict, interest);
 }
 
-std::optional<LoadError> refuse_real_run(const fs::path& folder) {
+std::optional<LoadError> refuse_unrepeatable_run(const fs::path& folder) {
     std::error_code ignored;
     const fs::path plan = folder / kPlanFile;
     if (!fs::is_directory(folder / kNodesFolder, ignored) || !fs::exists(plan, ignored))
         return std::nullopt;
-    return bad_input(
-        fmt::format("{} is a run on a real Kafka, which cannot be run again exactly; use timeline, "
-                    "log or show to read its events, or simulate its plan with: assize run {}",
-                    folder.string(), for_shell(plan.string())));
+    const std::string verdict = (folder / kVerdictFile).string();
+    const auto summary = reports::read_verdict_json(read_whole_file(verdict).value_or(""), verdict,
+                                                    checkers::list_caveats());
+    if (summary && summary->is_replayable()) return std::nullopt;
+    return bad_input(fmt::format(
+        "{} is a run on a real Kafka that depended on real time, so it cannot be repeated exactly; "
+        "use timeline, log or show to read its events, or run its plan again with: assize run {}",
+        folder.string(), for_shell(plan.string())));
 }
 
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,

@@ -23,11 +23,11 @@ void add_run_with(Command& command, PrepareRealRun* prepare) {
                  "Run twice, and fail if any event differs");
     command.flag("--clients-only", options.clients_only,
                  "Check only the guarantees that clients can observe, as --on does");
-    command
-        .option("--on", "TARGET", options.on,
-                "Start a real Kafka and run the scenario on it in real time. TARGET is a version, "
-                "such as kafka:4.4.0, or kafka:FOLDER")
-        ->excludes("--check-determinism", "--metrics", "--clients-only");
+    command.option("--on", "TARGET", options.on,
+                   "Run the scenario on a real Kafka. TARGET is a version, such as kafka:4.4.0, or "
+                   "kafka:FOLDER. With `model`, a plan for Kafka is simulated instead");
+    command.flag("--real-time", options.real_time,
+                 "Run Kafka in real time. The seed then does not determine the run");
 }
 
 void add_run_on_model(Command& command) {

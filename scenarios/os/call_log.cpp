@@ -1,4 +1,4 @@
-#include "scenarios/supervisor/call_log.h"
+#include "scenarios/os/call_log.h"
 
 #include <fmt/format.h>
 #include <zlib.h>
@@ -6,7 +6,7 @@
 #include <array>
 #include <iterator>
 
-namespace assize::scenarios::supervisor {
+namespace assize::scenarios {
 
 CallLog::CallLog(const std::filesystem::path& file)
     : file_(file.empty() ? nullptr : gzopen(file.c_str(), "we1"), gzclose),
@@ -53,4 +53,4 @@ std::optional<std::string> first_different_call(const std::filesystem::path& fir
     }
 }
 
-}  // namespace assize::scenarios::supervisor
+}  // namespace assize::scenarios

@@ -12,9 +12,10 @@
 
 struct gzFile_s;
 
-namespace assize::scenarios::supervisor {
+namespace assize::scenarios {
 
-/// The system calls that the supervisor has seen. Two runs were the same if their logs are equal.
+/// The system calls that the supervisor of real programs has seen. Two runs were the same if their
+/// logs are equal.
 ///
 /// The file is compressed with gzip. Each line has the virtual time in nanoseconds, the thread, the
 /// name of the call, its first argument, and a hash of the bytes that it wrote, if any:
@@ -45,4 +46,4 @@ private:
 std::optional<std::string> first_different_call(const std::filesystem::path& first,
                                                 const std::filesystem::path& second);
 
-}  // namespace assize::scenarios::supervisor
+}  // namespace assize::scenarios

@@ -47,7 +47,9 @@ void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& an
     const std::uint32_t producer = ledger.sends().find_producer(answer.client);
     for (const state::SentBatch& batch : ledger.sends().batches()) {
         if (batch.first_sent > answer.invented) return;
-        if (batch.producer != producer) continue;
+        // The entry for the checksum of a renumbered batch has no events, so it never ends. The
+        // batch's first entry has the same sends, and the events of all attempts.
+        if (batch.producer != producer || batch.first_sent == state::kNoEvent) continue;
         const bool has_ended = batch.ended != state::kNoEvent && batch.ended < answer.received;
         if (!has_ended && ledger.partition_name(batch.partition) == answer.partition) visit(batch);
     }

@@ -13,6 +13,8 @@ struct InventedCase {
     bool is_retriable = false;
     bool is_written = true;
     bool is_received = true;
+    bool is_renumbered = false;
+    bool is_acknowledged = false;  // True if the batch has ended before the answer.
 };
 
 /// Broker-1 sends an invented answer with the correlation id 7.
@@ -41,16 +43,24 @@ std::string caveats_after(const InventedCase& told, Anomaly anomaly, std::int64_
     trial.begin();
     trial.invoke(0);
     const sim::Subject send{"send", trial.trace().intern("producer-1"), 0, 1};
-    trial.tell_about("producer-1",
-                     model::ProducerBatchSent{.partition = "orders-0",
-                                              .batch = 0,
-                                              .broker = model::BrokerId(1),
-                                              .records = 1,
-                                              .crc = 1000,
-                                              .attempt = 1,
-                                              .acks = -1},
-                     {.changed = sim::Changed::kYes, .subjects = {send}});
+    const sim::About about{.changed = sim::Changed::kYes, .subjects = {send}};
+    model::ProducerBatchSent sent{.partition = "orders-0",
+                                  .batch = 0,
+                                  .broker = model::BrokerId(1),
+                                  .records = 1,
+                                  .crc = 1000,
+                                  .attempt = 1,
+                                  .acks = -1};
+    trial.tell_about("producer-1", sent, about);
     if (told.is_written) trial.append(1, 0, 0);
+    sent.attempt = 2;
+    sent.crc = 2000;
+    if (told.is_renumbered) trial.tell_about("producer-1", sent, about);
+    if (told.is_acknowledged) {
+        trial.tell_about("producer-1",
+                         model::ProducerBatchAcknowledged{"orders-0", 0, 1, model::Offset(0), -1},
+                         about);
+    }
     const sim::HostId peer = trial.host("producer-1");
     model::AnswerInvented fact{"Produce", told.error, told.is_retriable, peer, 7};
     fact.partition = "orders-0";
@@ -74,6 +84,13 @@ TEST(InventedAnswer, explains_nothing_if_kafka_could_have_given_it_or_it_did_not
     EXPECT_EQ(caveats_after({.is_received = false}, Anomaly::kDeniedWrite), "");
     EXPECT_EQ(caveats_after({"NOT_LEADER_OR_FOLLOWER", true}, Anomaly::kDeniedWrite), "");
     EXPECT_EQ(caveats_after({"UNKNOWN_SERVER_ERROR"}, Anomaly::kDuplicateWrite), "");
+}
+
+TEST(InventedAnswer, explains_a_renumbered_batch_only_until_the_batch_has_ended) {
+    InventedCase told{.is_renumbered = true};
+    EXPECT_EQ(caveats_after(told, Anomaly::kDuplicateWrite), "invented-answer");
+    told.is_acknowledged = true;
+    EXPECT_EQ(caveats_after(told, Anomaly::kDuplicateWrite), "");
 }
 
 TEST(InventedAnswer, that_is_retriable_explains_no_duplicate_and_no_loss) {

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <optional>
+#include <vector>
 
 #include "checkers/caveats/catalogue.h"
 
@@ -40,7 +41,15 @@ std::optional<sim::EventId> validation_at_end(const Observation& seen,
     const auto epoch =
         epoch_of(ledger, location_of(ledger, last.send, read_span.partition, last.offset).written);
     if (!epoch) return std::nullopt;
-    for (const Leadership& each : ledger.logs().at(read_span.partition).leaderships()) {
+    // The consumer learns of an epoch from the metadata, even if the elected broker is down. The
+    // leaderships are needed too, because the history forgets the epochs of a deleted topic.
+    std::vector<PartitionEvents::NamedEpoch> epochs;
+    for (const Leadership& each : ledger.logs().at(read_span.partition).leaderships())
+        epochs.push_back({each.epoch, each.event});
+    const PartitionEvents& events =
+        seen.run().partition_history().events_of(ledger.partition_name(read_span.partition));
+    epochs.insert(epochs.end(), events.named_epochs.begin(), events.named_epochs.end());
+    for (const PartitionEvents::NamedEpoch& each : epochs) {
         if (each.epoch.value() <= *epoch || read_span.over < each.event) continue;
         if (read_span.assigned < each.event) return each.event;
         if (const auto redirected = redirection_at_end(seen, read_span)) return redirected;

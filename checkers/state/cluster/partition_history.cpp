@@ -135,6 +135,9 @@ void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId even
         events.isr_changes.push_back({std::move(before), now, fact.leader_elected, event});
     if (fact.leader_elected && fact.leader)
         events.elections.push_back({model::BrokerId(*fact.leader), event});
+    const model::LeaderEpoch epoch(fact.leader_epoch);
+    if (fact.leader && (events.named_epochs.empty() || events.named_epochs.back().epoch != epoch))
+        events.named_epochs.push_back({epoch, event});
 }
 
 void PartitionHistory::on(const model::TopicDeleted& fact, sim::EventId event) {

@@ -59,12 +59,19 @@ struct PartitionEvents {
         model::BrokerId leader;
         sim::EventId event;
     };
+    /// A leader epoch for which the controller has named a leader. Clients can learn of the epoch
+    /// even if that broker never takes over.
+    struct NamedEpoch {
+        model::LeaderEpoch epoch;
+        sim::EventId event;
+    };
 
     std::vector<Append> appends = {};
     std::vector<Leadership> leaderships = {};
     std::vector<Drop> drops = {};
     std::vector<IsrChange> isr_changes = {};
     std::vector<Election> elections = {};
+    std::vector<NamedEpoch> named_epochs = {};
     std::map<model::BrokerId, model::Offset> log_ends = {};
     bool was_deleted = false;  // True if an earlier topic with the same name was deleted.
 

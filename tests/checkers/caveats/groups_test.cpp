@@ -298,5 +298,34 @@ TEST(GroupCaveats, a_position_awaits_its_validation_after_a_replaced_leader_has_
     EXPECT_EQ(handover_after_fetch_error("REQUEST_TIMED_OUT"), "violated*");
 }
 
+/// consumer-1 processes two records. The controller then starts a new epoch with that leader, no
+/// broker takes over, and the consumer gives the partition back without a commit.
+std::string handover_after_election_of(std::optional<std::int32_t> leader) {
+    GroupScript script(CommitTime::kAutomatic);
+    script.create_partition(0);
+    script.apply_metadata();
+    script.lead(1, 0, 0);
+    script.write(2);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    script.work("consumer-1", 0, 2);
+    model::PartitionChanged fact{};
+    fact.topic = "orders";
+    fact.offset = 1;
+    fact.leader_epoch = fact.partition_epoch = 1;
+    fact.leader = leader;
+    fact.replicas = fact.isr = {1, 2, 3};
+    script.tell("controller-1", fact, {});
+    script.give_back("consumer-1");
+    script.take("consumer-2", 0, PositionReason::kReset);
+    script.work("consumer-2", 0, 2);
+    script.end(2);
+    return script.status(Property::kOrderlyHandover);
+}
+
+TEST(GroupCaveats, a_position_awaits_its_validation_by_an_elected_broker_that_never_takes_over) {
+    EXPECT_EQ(handover_after_election_of(2), "violated auto-commit-skips-unvalidated-position");
+    EXPECT_EQ(handover_after_election_of(std::nullopt), "violated*");
+}
+
 }  // namespace
 }  // namespace assize::checkers

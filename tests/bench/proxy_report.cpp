@@ -85,7 +85,7 @@ bool call_from_thread(const scenarios::OwnedDescriptor& socket,
 }
 
 /// Waits until the node takes records.
-void create_topic(sim::Fiber& fiber, real::EventLoop& loop, const real::RealAddress& node) {
+void create_topic(sim::Fiber& fiber, scenarios::EventLoop& loop, const real::RealAddress& node) {
     namespace wire = model::wire;
     const wire::CreateTopicsRequest create{.topics = {{"t", 1, 1}}};
     for (const auto end = fiber.after(120_s); fiber.now() < end.instant(); fiber.sleep(200_ms)) {
@@ -152,9 +152,9 @@ Figures measure_with(real::Nodes& nodes) {
     namespace wire = model::wire;
     const real::Addresses& addresses = nodes.addresses();
     const sim::LinkProfile link{.latency =
-                                    sim::LatencyDistribution::fixed(0_s)};  // As in run_on().
+                                    sim::LatencyDistribution::fixed(0_s)};  // As in run_on_kafka().
     sim::Simulation simulation({.link = link});
-    real::EventLoop loop(simulation);
+    scenarios::EventLoop loop(simulation);
     const auto proxy = or_throw(real::Proxy::open(loop, addresses));
     const auto end = [](sim::Simulation* ending) { ending->end(); };
     const std::unique_ptr<sim::Simulation, decltype(end)> ends_first(&simulation);

@@ -30,10 +30,13 @@ class KnownBug(unittest.TestCase):
             found = result["output"]
             self.assertEqual(found["versions"]["kafka"], kafka_jars.VERSION)
             self.assertEqual(found["control"]["summary"], "no guarantee is violated")
-            self.assertRegex(page.read_text("utf-8"), rf"`{CAVEAT}`\].* [12] of 2 .* holds ")
+            self.assertEqual(found["control"]["seed"], found["seed"])
+            self.assertEqual(found["replayable"], found["clock"] == "virtual")
+            shown = f"seed {found['seed']}" if found["replayable"] else "1 of [12]"
+            self.assertRegex(page.read_text("utf-8"), rf"`{CAVEAT}`\].* {shown} .* holds ")
             self.assertIn("was written twice",
                           Path(scratch, "confirmed", f"{CAVEAT}.md").read_text("utf-8"))
-            log = Path(found["folder"], found["attempts"][0]["run"], "nodes/broker-1.log")
+            log = Path(found["folder"], found["attempts"][-1]["run"], "nodes/broker-1.log")
             self.assertEqual(log.read_text("utf-8").count("Kafka Server started"), 2)
 
 

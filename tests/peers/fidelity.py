@@ -35,7 +35,6 @@ class Job:
     """One call of the program, whose result becomes `file`."""
     file: Path
     arguments: list
-    jvms: int = 0
 
     def start(self, program: Path):
         self.file.parent.mkdir(parents=True, exist_ok=True)
@@ -66,15 +65,11 @@ class Job:
 
 
 def run_all(jobs: list, options, at_once: int, on_end=lambda job: None):
-    """A job starts when the JVMs of the running ones have had the time to start."""
     waiting = [job for job in jobs if options.again or not job.file.exists()]
     running = []
-    cores = len(os.sched_getaffinity(0))
     try:
         while waiting or running:
-            is_quiet = all(time.monotonic() - job.started >= job.jvms * START_OF_JVM / cores
-                           for job in running)
-            if waiting and len(running) < at_once and is_quiet:
+            if waiting and len(running) < at_once:
                 waiting[0].start(options.program)
                 running.append(waiting.pop(0))
             time.sleep(0.02)
@@ -133,11 +128,13 @@ def cost_of(verdict: dict) -> float:
 
 def job_for(name: str, verdict: dict, options) -> Job:
     file = options.out / options.what / name / "kafka.json"
+    clock = ["--real-time"] if options.real_time else []
     if options.what == "scenarios":
         release = "3.9.2" if "ZooKeeper" in verdict["cluster"] else "4.4.0"
-        return Job(file, ["run", name, "--on", options.on or f"kafka:{release}"], jvms_of(verdict))
+        return Job(file, ["run", name, "--on", options.on or f"kafka:{release}", *clock])
     on = ["--on", options.on] if options.on else []
-    return Job(file, ["confirm", name, *on, f"--attempts={options.attempts}", f"-j{options.jobs}"])
+    return Job(file, ["confirm", name, *on, *clock, f"--attempts={options.attempts}",
+                      f"-j{options.jobs}"])
 
 
 def parse_options():
@@ -147,7 +144,9 @@ def parse_options():
     parser.add_argument("names", nargs="*", metavar="NAME", help="default: all")
     parser.add_argument("-j", "--jobs", type=int, default=1, choices=range(1, 65), metavar="N",
                         help="real clusters at a time")
-    parser.add_argument("--attempts", type=int, default=10, help="for each finding; default: 10")
+    parser.add_argument("--attempts", type=int, default=10,
+                        help="the most seeds for each finding; default: 10")
+    parser.add_argument("--real-time", action="store_true", help="run Kafka in real time")
     parser.add_argument("--longest", type=float, default=600, metavar="SECONDS",
                         help="leave out what lasts longer in virtual time; default: 600")
     parser.add_argument("--again", action="store_true", help="replace the results that exist")

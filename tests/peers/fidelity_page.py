@@ -133,14 +133,14 @@ def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
                              if name not in differing)
         versions = {f"Kafka {each['target']['version']} on Java {each['target']['java']}"
                     for each in real}
-        overloaded = sum("was overloaded" in " ".join(each["notes"]) for each in real)
+        in_real_time = sum(each.get("clock") != "virtual" for each in real)
         totals += (
             f" **{same} ({100 * same / len(both):.1f} %) violate the same guarantees** on both "
             f"targets. Of these, {with_violation} violate at least one guarantee, and "
             f"{same - with_violation} violate none. The targets differ in {len(differing)} of the "
             "scenarios, and we have no explanation for "
             f"{len(set(differing) - set(explanations))} of the differences. "
-            f"The machine was overloaded in {overloaded} of the real runs. The total "
+            f"Kafka ran in real time in {in_real_time} of the scenarios. The total "
             f"CPU time was {sum(model['cpu_s'] for model, _ in both.values()):.1f} s on the "
             f"model and {sum(map(cpu_of_kafka, real)):.0f} s on Kafka. The runs used "
             f"{', '.join(sorted(versions))}, and Assize "
@@ -172,8 +172,9 @@ def finding_row(name: str, found: dict, caveat: dict, explanations: dict) -> lis
             caveat.get("cause_in", "not known"), found["versions"]["kafka"],
             ", ".join(sorted({each["kind"] for each in found["anomaly"]})),
             f"{found['model']['shown']} of {found['model']['seeds']}",
-            f"{found['shown']} of {len(found['attempts'])}", outcomes["idle"],
-            outcomes["no-verdict"],
+            f"seed {found['seed']}" if found.get("replayable") else
+            f"{found['shown']} of {len(found['attempts'])}",
+            outcomes["idle"], outcomes["no-verdict"],
             CONTROLS.get(control, "holds"),
             explanations.get(name, "" if is_confirmed(found) else UNEXPLAINED)]
 
@@ -191,10 +192,11 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
                   "limits, gaps in the model, and open plans. We ran `assize confirm` on "
                   f"{len(tried)} of them, and **Kafka showed the anomaly for "
                   f"{sum(each['shown'] > 0 for each in tried.values())}**. {left_out.totals()}"),
-        paragraph("The figures show how reliably a tuned plan triggers the anomaly. They do "
-                  "not show how likely the anomaly is in production. The figure for the model "
-                  "counts seeds, and the model ran the plan with its timing adapted to the "
-                  "speed of JVMs. An attempt is idle if one of its faults affected nothing. "
+        paragraph("The plans are tuned, so the figures do not show how likely an anomaly is in "
+                  "production. The figure for the model counts seeds. For Kafka, the table gives "
+                  "the first seed that shows the anomaly. If no seed reproduces it, the table "
+                  "counts attempts instead. An attempt is idle if one of its faults affected "
+                  "nothing. "
                   "The control run uses the same plan without the decisive fault. A control "
                   "run holds if none of Kafka's guarantees is violated. When the "
                   "cause is in the client, the Kafka runs confirm only that real nodes send "

@@ -1,4 +1,4 @@
-"""The safety of `assize run --on`, with real JVMs. The first argument is the program."""
+"""The safety of `assize run --on`, with JVMs in real time. The first argument is the program."""
 
 import contextlib
 import ipaddress
@@ -65,7 +65,8 @@ class RealNodes(unittest.TestCase):
         plan.write_text(PLAN.format(topology=topology, foreign=folder / "foreign"))
         jmx = "-Dcom.sun.management.jmxremote"
         run = self.enterContext(subprocess.Popen(
-            [PROGRAM, "run", plan, "--on", f"kafka:{version}", "--quiet", "--out", folder / "out"],
+            [PROGRAM, "run", plan, "--on", f"kafka:{version}", "--real-time", "--quiet",
+             "--out", folder / "out"],
             env=os.environ | {"JAVA_TOOL_OPTIONS": f"{jmx}.port=0 {jmx}.authenticate=false"}))
         self.addCleanup(run.kill)
         while not any(map(is_paused, jvms := processes_in(folder))):

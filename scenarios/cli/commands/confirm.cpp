@@ -16,19 +16,21 @@ void add_confirm(Command& command) {
         ->required();
     command
         .option("--attempts", "N", options.attempts,
-                "The number of runs on the real Kafka (default: 5)")
+                "Try at most N seeds, until one shows the anomaly (default: 5)")
         ->check(CLI::Range(1, confirm::kAttemptsMost));
     command
         .option("--on", "kafka:VERSION|kafka:FOLDER", options.on,
-                "The Kafka release, or the folder of a distribution (default: the release that the "
-                "model follows)")
+                "The Kafka release, or the folder of a distribution (default: the one that the "
+                "plan names, or the release that the model follows)")
         ->check([](const std::string& on) {
             const auto parsed = real::parse_kafka_choice(on);
             return parsed ? std::string() : parsed.error();
         });
+    command.flag("--real-time", options.real_time,
+                 "Run Kafka in real time. The seed then does not determine the run");
     add_jobs(command, options.jobs, "The number of parallel attempts (default: 1)");
     command.option("--seed", "N", options.seed,
-                   "The seed, in decimal or as 0x... (default: the scenario's seed)");
+                   "The first seed, in decimal or as 0x... (default: the scenario's seed)");
     add_set(command, options.settings);
     command.option("--out", "DIR", options.out,
                    "Create the result folder in this folder (default: out)");

@@ -2,62 +2,29 @@
 
 #include <algorithm>
 #include <array>
-#include <iterator>
-#include <memory>
 #include <numeric>
-#include <set>
 #include <utility>
 
-#include "scenarios/faults/triggers/response_watch.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/real/refusals.h"
-#include "scenarios/target/world.h"
+#include "scenarios/run/run.h"
 #include "scenarios/tools/confirm/plan_changes.h"
-#include "sim/network/network.h"
-#include "sim/random.h"
 
 namespace assize::scenarios::confirm {
 namespace {
 
-using namespace sim::literals;
-
-/// Delays messages to imitate class loading, garbage collection and a busy machine.
-class JvmDelays final : public sim::Rule {
-public:
-    explicit JvmDelays(int slowness) : slowness_(slowness) {}
-
-    sim::Verdict on_frame(const sim::FrameInTransit& frame, sim::Random& random) override {
-        const std::optional<Asked> asked = asked_by(frame);
-        if (asked && known_.emplace(frame.to.host, asked->api).second)
-            return sim::Verdict::delayed(random.between(20_ms, 80_ms) * slowness_);
-        if (!random.happens(sim::Chance::percent(10))) return sim::Verdict::pass();
-        return sim::Verdict::delayed(random.exponential(8_ms) * slowness_);
-    }
-    std::string describe() const override { return "delay messages like JVMs"; }
-
-private:
-    int slowness_;
-    std::set<std::pair<sim::HostId, std::string_view>> known_;
-};
-
-void slow_down_nodes(Plan& plan) {
-    sim::Random random(plan.seed);
-    const auto slow_start = [&](auto& node) {
-        node.start_up = random.between(kJvmStartLeast, kJvmStartMost);
-    };
-    plan.cluster.ensemble.nodes.resize(static_cast<std::size_t>(plan.cluster.zookeepers));
-    std::ranges::for_each(plan.cluster.ensemble.nodes, slow_start);
-    for (model::NodeConfig& node : plan.cluster.nodes) {
-        slow_start(node);
-        node.cpu = {.per_request = 1_ms};
-    }
+/// Simulates the plan with the seed that comes `number` places after its own. As on real Kafka, the
+/// checkers do not see the internal events of the nodes.
+RunResult rehearse(Plan plan, int number) {
+    plan.seed += static_cast<std::uint64_t>(number);
+    return run(plan, {.sees_nodes = false});
 }
 
 /// Returns the reasons why the plan cannot run on real Kafka. Ignores problems with the events that
 /// trigger faults, because such triggers can be replaced.
-std::vector<FileError> lasting_refusals(Plan plan, std::string_view path) {
+std::vector<FileError> lasting_refusals(Plan plan, std::string_view path, Clock clock) {
     for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
-    return real::refusals_of(plan, path, Clock::kVirtual);
+    return real::refusals_of(plan, path, clock);
 }
 
 sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string_view caveat) {
@@ -77,22 +44,6 @@ sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string
     return sim::Failure("the plan itself causes " + to_words(*anomaly) +
                         ": the model shows it without any fault, so there is nothing to confirm. " +
                         anomaly->not_promised);
-}
-
-/// Returns the candidates for the adapted plan, sorted by duration with the shortest first.
-std::vector<ChangedPlan> candidates_for(Plan plan) {
-    plan.expect.clear();
-    plan.expected_caveats.clear();
-    plan.limits.clear();
-    const ChangedPlan at_messages = with_visible_triggers(plan, Substitute::kMessage);
-    const ChangedPlan at_times = with_visible_triggers(plan, Substitute::kTime);
-    std::vector<ChangedPlan> all = stretchings_of(at_messages);
-    if (at_times.plan != at_messages.plan)
-        std::ranges::move(stretchings_of(at_times), std::back_inserter(all));
-    std::ranges::stable_sort(all, {}, [](const ChangedPlan& each) {
-        return each.plan.phases.warm_up + each.plan.phases.faults;
-    });
-    return all;
 }
 
 /// Simulates the plan up to kRehearsals times with rehearse(), and returns how many of these runs
@@ -160,24 +111,10 @@ std::optional<Control> control_for(const Plan& plan, const Anomaly& anomaly) {
 
 }  // namespace
 
-RunResult rehearse(Plan plan, int number) {
-    RunOptions options;
-    options.sees_nodes = false;
-    if (number == 0) return run(plan, options);
-    plan.seed += static_cast<std::uint64_t>(number);
-    slow_down_nodes(plan);
-    std::optional<sim::RuleGuard> delays;
-    options.after_step = [&](const World& world) {
-        if (delays) return;
-        delays.emplace(world.simulation().network().install(std::make_unique<JvmDelays>(number)));
-    };
-    options.on_last_event = [&] { delays.reset(); };
-    return run(plan, options);
-}
-
-sim::Result<Adaptation, Obstacle> adapt(const Plan& plan, std::string_view path,
+sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, Clock clock,
                                         std::string_view caveat) {
-    if (auto refusals = lasting_refusals(plan, path); !refusals.empty())
+    plan.on.reset();
+    if (auto refusals = lasting_refusals(plan, path, clock); !refusals.empty())
         return sim::Failure(Obstacle{Obstacle::Kind::kRefused, std::move(refusals)});
     if (caveat.empty() && !plan.expected_caveats.empty()) caveat = plan.expected_caveats.front();
     const auto anomaly = anomaly_in_model(plan, caveat);
@@ -185,8 +122,13 @@ sim::Result<Adaptation, Obstacle> adapt(const Plan& plan, std::string_view path,
         const FileError reason{.path = std::string(path), .message = anomaly.error()};
         return sim::Failure(Obstacle{Obstacle::Kind::kNothingToSee, {reason}});
     }
+    plan.expect.clear();
+    plan.expected_caveats.clear();
+    plan.limits.clear();
     Adaptation best{.anomaly = *anomaly, .plan = {}, .changes = {}, .shown = -1};
-    for (ChangedPlan& candidate : candidates_for(plan)) {
+    for (const Substitute substitute : {Substitute::kMessage, Substitute::kTime}) {
+        ChangedPlan candidate = with_visible_triggers(plan, substitute);
+        if (candidate.plan == best.plan) continue;
         if (const auto shown = times_shown(candidate.plan, *anomaly, best.shown))
             best = {*anomaly, std::move(candidate.plan), std::move(candidate.changes), *shown};
     }

@@ -8,24 +8,15 @@
 
 #include "scenarios/format/file_error.h"
 #include "scenarios/plan/plan.h"
-#include "scenarios/run/run.h"
+#include "scenarios/supervisor/event_loop.h"
 #include "scenarios/tools/confirm/anomaly.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::confirm {
 
-/// The number of simulated trial runs that evaluate a plan before it runs on real Kafka. See
-/// rehearse().
+/// The number of seeds with which the model runs a plan before real Kafka does. These simulated
+/// runs are called rehearsals.
 inline constexpr int kRehearsals = 10;
-
-/// Runs a plan in the simulator as a rehearsal for a run on real Kafka. The checkers do not see the
-/// internal events of the nodes.
-///
-/// Rehearsal 0 has the same events as an ordinary run. Every other rehearsal has its own seed, and
-/// its nodes are slow like JVMs. They start slowly, they delay the first request of each API, and
-/// they delay other messages at random. A higher `number` simulates a busier machine.
-/// Requires: no other simulation exists in this thread.
-RunResult rehearse(Plan plan, int number);
 
 /// The plan for the control run. It omits the fault that causes the anomaly, so the model never
 /// shows the anomaly with this plan.
@@ -36,8 +27,8 @@ struct Control {
     std::string without;
 };
 
-/// A plan that was adapted to run on real Kafka processes. The expected results ([expect]) are
-/// removed from both the adapted plan and its control plan.
+/// A plan that was adapted to run on real Kafka processes. The expected results ([expect]) and
+/// Plan::on are removed from both the adapted plan and its control plan.
 struct Adaptation {
     Anomaly anomaly;
     Plan plan;
@@ -60,15 +51,15 @@ struct Obstacle {
 /// Adapts a plan to real Kafka in these steps:
 /// 1. Finds the anomaly of the plan.
 /// 2. Replaces each fault trigger that cannot be observed on a real node.
-/// 3. Lengthens the plan's times, because JVMs are slow.
-/// 4. Finds the control plan.
+/// 3. Finds the control plan.
 ///
-/// This takes about 20 to 300 simulated runs. The result depends only on the arguments.
+/// This takes about 20 simulated runs, and up to 10 more for each fault. The result depends only on
+/// the arguments.
 ///
-/// `path` is the file of the plan. If `caveat` is empty, the first caveat that the plan expects is
-/// used.
+/// `path` is the file of the plan, and `clock` decides which faults real nodes support. If `caveat`
+/// is empty, the first caveat that the plan expects is used.
 /// Requires: no other simulation exists in this thread.
-sim::Result<Adaptation, Obstacle> adapt(const Plan& plan, std::string_view path,
+sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, Clock clock,
                                         std::string_view caveat = {});
 
 }  // namespace assize::scenarios::confirm

@@ -23,7 +23,7 @@ struct Symptom {
 /// The failure of a simulated run, described by the symptoms that clients can observe.
 struct Anomaly {
     /// The set is never empty. It contains either only liveness symptoms or no liveness symptoms.
-    /// The two kinds are kept apart, because a slow machine alone can cause liveness symptoms.
+    /// The two kinds are kept apart, because slow nodes alone can cause liveness symptoms.
     std::set<Symptom> symptoms;
     /// If `symptoms` are liveness symptoms, this set holds all liveness guarantees that the run
     /// violates. Otherwise the set is empty.

@@ -8,6 +8,7 @@
 #include <cstdio>
 #include <filesystem>
 #include <functional>
+#include <map>
 #include <optional>
 #include <utility>
 #include <vector>
@@ -19,7 +20,6 @@
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
 #include "scenarios/format/plan_file.h"
-#include "scenarios/os/cores.h"
 #include "scenarios/os/folder_lock.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
@@ -27,7 +27,6 @@
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/confirm/confirmation.h"
-#include "scenarios/tools/confirm/plan_changes.h"
 #include "scenarios/tools/confirm/run_on_kafka.h"
 #include "scenarios/tools/hunt/hunt_json.h"
 #include "scenarios/tools/run/saved_run.h"
@@ -56,38 +55,41 @@ sim::Result<void, std::string> start_child(ChildPool& pool, std::size_t job, con
         .map_error([](const std::string& why) { return "cannot start assize run: " + why; });
 }
 
-/// Starts the runs in order. When a run ends, calls `on_end` with its exit status. After an
-/// interrupt, terminates the remaining runs and does not call `on_end` for them.
+/// Starts the runs in order, at most `jobs` at a time. Calls `on_end` with the index and the exit
+/// status of each run. The calls are in the order of `runs`, whichever run ends first. If `on_end`
+/// returns false, or after an interrupt, the remaining runs are terminated.
 /// Fails: a folder cannot be created, or a process cannot be started.
 sim::Result<void, std::string> run_children(
-    const std::vector<ChildRun>& runs, ChildPool& pool, const CommonOptions& common,
-    const std::function<void(const ChildRun&, int status)>& on_end) {
+    const std::vector<ChildRun>& runs, int jobs, const CommonOptions& common,
+    const std::function<bool(std::size_t index, int status)>& on_end) {
+    ChildPool pool(jobs, sim::Duration::zero());
+    std::map<std::size_t, int> statuses;
     std::size_t next = 0;
+    std::size_t awaited = 0;
     std::optional<ProgressLine> progress;
-    while ((next < runs.size() || pool.running() > 0) &&
-           !InterruptGuard::is_interrupt_requested()) {
+    while (awaited < runs.size() && !InterruptGuard::is_interrupt_requested()) {
+        if (statuses.contains(awaited)) {
+            progress.reset();  // Remove the progress line, because `on_end` prints.
+            if (!on_end(awaited, statuses[awaited])) break;
+            ++awaited;
+            continue;
+        }
         if (next < runs.size() && pool.has_room()) {
             TRY(start_child(pool, next, runs[next]));
             ++next;
         }
         if (!progress) progress.emplace(common, "confirming");
         progress->show([&] {
-            return fmt::format("{} of {} runs have ended, {} running", next - pool.running(),
+            return fmt::format("{} of at most {} runs have ended, {} running", statuses.size(),
                                runs.size(), pool.running());
         });
-        const auto ended = pool.take();
-        if (!ended) continue;
-        progress.reset();  // Remove the progress line, because `on_end` prints.
-        on_end(runs[ended->job], *ended->exit_status);
+        if (const auto ended = pool.take()) statuses[ended->job] = *ended->exit_status;
     }
     pool.terminate(kTimeToEnd);
     return {};
 }
 
-/// The CPU time that a JVM needs to start a node.
-constexpr sim::Duration kStartOfJvm = sim::Duration::seconds(3);
-
-std::string attempt_name(int number) {
+std::string attempt_name(std::size_t number) {
     return fmt::format("attempt-{}", number);
 }
 
@@ -113,7 +115,9 @@ LoadError needs_plan_of_hunt(const std::filesystem::path& folder) {
 }
 
 void say_if_real_run(const std::string& folder, const CommonOptions& common) {
-    if (!refuse_unrepeatable_run(folder)) return;
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(std::filesystem::path(folder) / kNodesFolder, ignored))
+        return;
     const auto run = read_saved_run(folder);
     say(common,
         fmt::format(
@@ -130,7 +134,8 @@ std::string absolute_target(const std::string& on) {
     return to_string(choice);
 }
 
-sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
+/// If `on` is empty, sets it to the Kafka that the plan names, or to the default for the plan.
+sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock, std::string& on) {
     std::error_code ignored;
     if (std::filesystem::exists(std::filesystem::path(choice.path) / kHuntFile, ignored))
         return sim::Failure(needs_plan_of_hunt(choice.path));
@@ -147,7 +152,8 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice) {
     choice.path = plan_path_of(choice.path);
     if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
     const auto plan = TRY(load_plan(choice));
-    return adapt(plan, choice.path, caveat).map_error([](const Obstacle& why) {
+    if (on.empty()) on = plan.on.value_or(to_string(real::default_kafka_for(plan.cluster)));
+    return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
         const bool is_refused = why.kind == Obstacle::Kind::kRefused;
         return LoadError{is_refused ? ExitCode::kBadInput : ExitCode::kNothingRan,
                          to_string(why.reasons)};
@@ -163,7 +169,7 @@ sim::Result<void, std::string> write_plans(const Confirmation& all) {
     };
     for (const char* name : kReportFiles) remove(name);
     for (const char* name : {"model", kControlName, kControlPlanFile}) remove(name);
-    for (int number = 1; number <= kAttemptsMost; ++number) remove(attempt_name(number));
+    for (std::size_t number = 1; number <= kAttemptsMost; ++number) remove(attempt_name(number));
     if (error) {
         return sim::Failure(
             fmt::format("cannot replace {}: {}", all.folder.string(), error.message()));
@@ -175,44 +181,53 @@ sim::Result<void, std::string> write_plans(const Confirmation& all) {
 
 sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptions& common) {
     const ChildRun child{all.folder / "model", {all.folder / kPlanFile}};
-    ChildPool pool(1, sim::Duration::zero());
-    TRY(run_children({child}, pool, common, [](const ChildRun&, int) {}));
+    TRY(run_children({child}, 1, common, [](std::size_t, int) { return true; }));
     auto run = read_saved_run(latest_run_in(child.folder).string());
     if (!run) return sim::Failure(read_whole_file(child.folder / kOutputFile).value_or(""));
     all.model = std::move(*run);
     return {};
 }
 
-sim::Result<void, std::string> run_on_kafka(Confirmation& all, const ConfirmOptions& options,
+ChildRun child_on_kafka(const Confirmation& all, const std::string& name, std::string_view file,
+                        std::uint64_t seed) {
+    ChildRun child{all.folder / name,
+                   {all.folder / file, "--seed", seed_text(seed), "--on", all.on}};
+    if (all.clock == Clock::kReal) child.arguments.emplace_back("--real-time");
+    return child;
+}
+
+/// Tries one seed after the other, until an attempt shows the anomaly.
+sim::Result<void, std::string> run_attempts(Confirmation& all, const ConfirmOptions& options,
                                             const CommonOptions& common) {
+    const std::uint64_t first_seed = all.adaptation.plan.seed;
     std::vector<ChildRun> runs;
-    for (int number = 1; number <= options.attempts; ++number) {
-        runs.push_back(
-            {all.folder / attempt_name(number), {all.folder / kPlanFile, "--on", all.on}});
-    }
-    const ChildRun control{all.folder / kControlName,
-                           {all.folder / kControlPlanFile, "--on", all.on}};
-    if (all.adaptation.control) runs.push_back(control);
-    const Plan& plan = all.adaptation.plan;
-    // Count the JVM starts of one attempt, including restarts, so that the attempts can be started
-    // far enough apart. We have seen a restart take 40 s instead of 3 s while other attempts were
-    // starting.
-    const std::int64_t jvms = std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers +
-                              std::ranges::count_if(plan.faults, restarts_node);
-    ChildPool pool(options.jobs, kStartOfJvm * jvms / number_of_cores());
+    for (std::size_t i = 0; std::cmp_less(i, options.attempts); ++i)
+        runs.push_back(child_on_kafka(all, attempt_name(i + 1), kPlanFile, first_seed + i));
     bool has_shown_output = false;
-    return run_children(runs, pool, common, [&](const ChildRun& run, int status) {
-        const bool is_control = run.folder == control.folder;
-        KafkaRun real_run = judge_kafka_run(run.folder, status, all.adaptation.anomaly,
-                                            is_control ? nullptr : &all.model);
-        say(common, fmt::format("{}: {}", real_run.name, result_in_words(real_run)));
-        if (!real_run.run && !std::exchange(has_shown_output, true))
-            fmt::print(stderr, "{}", read_whole_file(run.folder / kOutputFile).value_or(""));
-        if (is_control) {
-            all.control = std::move(real_run);
-        } else {
-            all.add_attempt(std::move(real_run));
-        }
+    const auto done = run_children(runs, options.jobs, common, [&](std::size_t i, int status) {
+        KafkaRun attempt = judge_kafka_run(runs[i].folder, first_seed + i, status,
+                                           all.adaptation.anomaly, &all.model);
+        say(common, fmt::format("{}: {}", attempt.name, result_in_words(attempt)));
+        if (!attempt.run && !std::exchange(has_shown_output, true))
+            fmt::print(stderr, "{}", read_whole_file(runs[i].folder / kOutputFile).value_or(""));
+        all.add_attempt(std::move(attempt));
+        return !all.shown();
+    });
+    // With -j, later attempts have been started, but they are not part of the result.
+    std::error_code ignored;
+    for (std::size_t i = all.attempts.size(); i < runs.size(); ++i)
+        std::filesystem::remove_all(runs[i].folder, ignored);
+    return done;
+}
+
+sim::Result<void, std::string> run_control(Confirmation& all, const CommonOptions& common) {
+    if (!all.shown() || !all.adaptation.control) return {};
+    const std::uint64_t seed = all.shown()->seed;
+    const ChildRun child = child_on_kafka(all, kControlName, kControlPlanFile, seed);
+    return run_children({child}, 1, common, [&](std::size_t, int status) {
+        all.control = judge_kafka_run(child.folder, seed, status, all.adaptation.anomaly, nullptr);
+        say(common, fmt::format("{}: {}", kControlName, result_in_words(*all.control)));
+        return true;
     });
 }
 
@@ -240,7 +255,7 @@ ExitCode say_result(const Confirmation& all, bool is_saved, const CommonOptions&
     if (common.json) fmt::print("{}", all.json());
     if (InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted: partial results were written");
-    if (all.count(KafkaRun::Ending::kShown) > 0) return ExitCode::kHeld;
+    if (all.shown()) return ExitCode::kHeld;
     return all.result() == "undecided" ? ExitCode::kUndecided : ExitCode::kViolated;
 }
 
@@ -250,22 +265,24 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     say_if_real_run(choice->path, common);
-    auto adaptation = adapt_chosen(*choice);
+    const Clock clock = choose_clock(options.real_time);
+    std::string on = options.on;
+    auto adaptation = adapt_chosen(*choice, clock, on);
     if (!adaptation) return print_error(adaptation.error());
     const Plan& plan = adaptation->plan;
-    const std::string on =
-        options.on.empty() ? to_string(real::default_kafka_for(plan.cluster)) : options.on;
     auto kafka = find_kafka(on, plan, common);
     if (!kafka) return print_error(kafka.error());
-    Confirmation all{.command = fmt::format("assize confirm {}{}{} --on {} --attempts {}",
-                                            for_shell(options.path),
-                                            options.seed.empty() ? "" : " --seed " + options.seed,
-                                            set_options(*choice), for_shell(on), options.attempts),
-                     .on = absolute_target(on),
-                     .folder = std::filesystem::path(options.out) /
-                               ("confirm-" + run_name(plan.scenario, plan.seed)),
-                     .adaptation = *adaptation,
-                     .kafka = std::move(*kafka)};
+    Confirmation all{
+        .command =
+            fmt::format("assize confirm {}{}{} --on {} --attempts {}{}", for_shell(options.path),
+                        options.seed.empty() ? "" : " --seed " + options.seed, set_options(*choice),
+                        for_shell(on), options.attempts, options.real_time ? " --real-time" : ""),
+        .on = absolute_target(on),
+        .clock = clock,
+        .folder =
+            std::filesystem::path(options.out) / ("confirm-" + run_name(plan.scenario, plan.seed)),
+        .adaptation = *adaptation,
+        .kafka = std::move(*kafka)};
     const auto lock = lock_folder(all.folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     say_adaptation(all, common);
@@ -274,7 +291,8 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     auto done = write_plans(all).and_then([&] { return run_on_model(all, common); });
     if (!done && InterruptGuard::is_interrupt_requested())
         return print_error(ExitCode::kInterrupted, "interrupted");
-    if (done) done = run_on_kafka(all, options, common);
+    if (done) done = run_attempts(all, options, common);
+    if (done) done = run_control(all, common);
     if (!done) return print_error_lines(ExitCode::kCannotWrite, done.error());
     done = write_report(all);
     const ExitCode code = say_result(all, done.has_value(), common);

@@ -11,9 +11,10 @@ inline constexpr int kAttemptsMost = 1000;
 
 /// The options of `assize confirm`.
 struct ConfirmOptions : PlanOptions {
-    /// The value of --on. If empty, the Kafka release that the model follows is used.
+    /// The value of --on. If empty, Plan::on is used, or else the release that the model follows.
     std::string on = {};
-    int attempts = 5;
+    bool real_time = false;
+    int attempts = 5;  // The most seeds to try.
     int jobs = 1;
 };
 

@@ -22,16 +22,15 @@
 #include "scenarios/real/real_cluster.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/info/machine_info.h"
+#include "scenarios/tools/run/load_plan.h"
 
 namespace assize::scenarios::confirm {
 namespace {
 
 nlohmann::ordered_json json_of_kafka_run(const KafkaRun& real_run) {
-    return {{"name", real_run.name},
-            {"outcome", real_run.outcome()},
-            {"summary", real_run.summary},
-            {"hints", real_run.hints},
-            {"run", real_run.folder}};
+    return {{"name", real_run.name},         {"seed", real_run.seed},
+            {"outcome", real_run.outcome()}, {"summary", real_run.summary},
+            {"hints", real_run.hints},       {"run", real_run.folder}};
 }
 
 using reports::Document;
@@ -71,6 +70,16 @@ std::int64_t add_side(Document& page, const Confirmation& all, const SavedRun& r
     return story.origin_ns;
 }
 
+/// Explains how the time of a run relates to the dates in the logs of its nodes.
+std::string dates_in_words(const Confirmation& all, const KafkaRun& real_run) {
+    if (all.clock == Clock::kVirtual) return "0.000 ms is 2026-01-01 00:00:00.000 UTC";
+    const std::string file =
+        fmt::format("{}/{}/{}", real_run.folder, kNodesFolder, real::kClockFile);
+    const std::string lines = read_whole_file(all.folder / file).value_or("");
+    return fmt::format("{}. {} has another line for each time that the run skipped real time",
+                       lines.substr(0, lines.find('\n')), file);
+}
+
 void write_runs(Document& page, const Confirmation& all) {
     std::string clocks;
     if (const KafkaRun* example = all.example()) {
@@ -78,15 +87,10 @@ void write_runs(Document& page, const Confirmation& all) {
         if (example->ending != KafkaRun::Ending::kShown)
             page.paragraph("This attempt does not show the anomaly.");
         const std::int64_t origin_ns = add_side(page, all, *example->run, kKafkaPicture);
-        const std::string file =
-            fmt::format("{}/{}/{}", example->folder, kNodesFolder, real::kClockFile);
-        const std::string clock = read_whole_file(all.folder / file).value_or("");
         clocks = fmt::format(
             "The steps count from the start of the faults. In {}, the faults start at {:.3f} ms of "
-            "the run. The logs of the nodes are in UTC, and {}. {} has another line for each time "
-            "that the clock of the run waited for a busy machine.",
-            example->name, static_cast<double>(origin_ns) / 1e6, clock.substr(0, clock.find('\n')),
-            file);
+            "the run. The logs of the nodes are in UTC, and {}.",
+            example->name, static_cast<double>(origin_ns) / 1e6, dates_in_words(all, *example));
     }
     page.heading("On the model");
     page.paragraph(
@@ -102,7 +106,8 @@ void write_runs(Document& page, const Confirmation& all) {
         const bool has_run = !real_run.folder.empty();
         const std::string link = has_run ? fmt::format("{}/{}", real_run.folder, kReportFile)
                                          : fmt::format("{}/{}", real_run.name, kOutputFile);
-        results.push_back({{real_run.name, link}, result_in_words(real_run)});
+        results.push_back(
+            {{real_run.name, link}, seed_text(real_run.seed), result_in_words(real_run)});
         if (!has_run) return;
         const std::string nodes = fmt::format("{}/{}/", real_run.folder, kNodesFolder);
         logs.push_back({{nodes, nodes}, fmt::format("{}", fmt::join(real_run.hints, ". "))});
@@ -110,7 +115,7 @@ void write_runs(Document& page, const Confirmation& all) {
     for (const KafkaRun& attempt : all.attempts) add(attempt);
     if (all.control) add(*all.control);
     page.heading("Attempts");
-    page.table({"run", "result"}, results);
+    page.table({"run", "seed", "result"}, results);
     page.heading("Logs of the nodes", Document::Level::kDetail);
     page.table({"folder", "comparison with the model"}, logs);
     page.paragraph(clocks);
@@ -135,12 +140,14 @@ void write_setup(Document& page, const Confirmation& all) {
     page.heading("Versions and settings", Document::Level::kDetail);
     page.table({}, {{"Kafka", all.kafka.version},
                     {"Java", all.kafka.java_version},
+                    {"Clock", all.clock == Clock::kVirtual ? "virtual time" : "real time"},
                     {"System", fmt::format("{}, {} cores", machine.kernel, machine.cores)},
                     {"Cluster", all.model.summary.cluster},
                     {"Tool", version_line()}});
     page.paragraph(
         "The nodes are unchanged Kafka processes on one machine. A crash is SIGKILL, and a pause "
-        "is SIGSTOP. A proxy on each link blocks, delays and drops messages. The clients are "
+        "stops every thread. A proxy on each link blocks, delays and drops messages. The clients "
+        "are "
         "Assize's models of the Java clients, with the same defaults. In the plan, the times of "
         "faults count from the end of the warm-up. Each send lists the microseconds since the "
         "start of the warm-up, the topic, the partition, the key, and the size in bytes.");
@@ -149,13 +156,14 @@ void write_setup(Document& page, const Confirmation& all) {
         page.paragraph(fmt::format("The plan was changed for real processes: {}.", change));
 
     page.heading("Commands for single runs", Document::Level::kDetail);
-    page.paragraph(
-        "Run these in the folder of this report. A real run cannot be repeated exactly.");
-    page.code("One more attempt",
-              fmt::format("assize run {} --on {}", kPlanFile, for_shell(all.on)));
-    if (!all.adaptation.control) return;
-    page.code("The control run",
-              fmt::format("assize run {} --on {}", kControlPlanFile, for_shell(all.on)));
+    page.paragraph("Run these in the folder of this report.");
+    const std::string options =
+        fmt::format("--seed {} --on {}{}",
+                    seed_text(all.example() ? all.example()->seed : all.adaptation.plan.seed),
+                    for_shell(all.on), all.clock == Clock::kReal ? " --real-time" : "");
+    page.code("The attempt", fmt::format("assize run {} {}", kPlanFile, options));
+    if (all.adaptation.control)
+        page.code("The control run", fmt::format("assize run {} {}", kControlPlanFile, options));
 }
 
 }  // namespace
@@ -175,20 +183,31 @@ const KafkaRun* Confirmation::example() const {
     return found == attempts.end() ? nullptr : &*found;
 }
 
+const KafkaRun* Confirmation::shown() const {
+    return count(KafkaRun::Ending::kShown) > 0 ? &attempts.back() : nullptr;
+}
+
 std::ptrdiff_t Confirmation::count(KafkaRun::Ending ending) const {
     return std::ranges::count(attempts, ending, &KafkaRun::ending);
 }
 
 std::string_view Confirmation::result() const {
-    if (count(KafkaRun::Ending::kShown) > 0) return "confirmed";
+    if (shown()) return "confirmed";
     return count(KafkaRun::Ending::kNoVerdict) < std::ssize(attempts) ? "not confirmed"
                                                                       : "undecided";
 }
 
 std::string Confirmation::attempts_in_words() const {
-    std::string words = fmt::format("Kafka {} showed the anomaly in {} of {} attempt{}",
-                                    kafka.version, count(KafkaRun::Ending::kShown), attempts.size(),
-                                    attempts.size() == 1 ? "" : "s");
+    if (shown() && shown()->is_replayable()) {
+        return fmt::format("Kafka {} shows the anomaly with seed {}", kafka.version,
+                           seed_text(shown()->seed));
+    }
+    if (shown())
+        return fmt::format("Kafka {} showed the anomaly in attempt {}", kafka.version,
+                           attempts.size());
+    std::string words =
+        fmt::format("Kafka {} did not show the anomaly in {} attempt{}", kafka.version,
+                    attempts.size(), attempts.size() == 1 ? "" : "s");
     if (const auto idle = count(KafkaRun::Ending::kIdle); idle > 0)
         words += fmt::format("; in {} a fault had no effect", idle);
     if (const auto open = count(KafkaRun::Ending::kNoVerdict); open > 0)
@@ -202,9 +221,10 @@ std::string Confirmation::promise_in_words() const {
 }
 
 std::string Confirmation::control_in_words() const {
+    if (!shown()) return "There is no control run, because no attempt showed the anomaly";
     if (adaptation.shown == 0)
         return "There is no control run, because the model does not show the anomaly with the "
-               "timing of real JVMs";
+               "changed plan";
     if (!adaptation.control)
         return "There is no control run, because the anomaly depends on no single fault of the "
                "plan";
@@ -259,6 +279,9 @@ std::string Confirmation::json() const {
     const Json document{{"schema", 1},
                         {"scenario", adaptation.plan.scenario},
                         {"result", result()},
+                        {"seed", shown() ? Json(shown()->seed) : Json()},
+                        {"clock", clock == Clock::kVirtual ? "virtual" : "real"},
+                        {"replayable", shown() && shown()->is_replayable()},
                         {"anomaly", symptoms},
                         {"promised", not_promised.empty()},
                         {"not_promised", not_promised.empty() ? Json() : Json(not_promised)},
@@ -290,13 +313,13 @@ std::string result_in_words(const KafkaRun& real_run) {
 
 Document confirm_document(const Confirmation& all) {
     const Adaptation& adaptation = all.adaptation;
-    const bool is_shown = all.count(KafkaRun::Ending::kShown) > 0;
+    const KafkaRun* shown = all.shown();
     const std::string promise = all.promise_in_words();
     std::string label(all.result());
     for (char& each : label) each = static_cast<char>(std::toupper(each));
     Document page(
-        is_shown && promise.empty() && !all.is_control_affected() ? Tone::kBad : Tone::kUnsure,
-        label, all.attempts_in_words());
+        shown && promise.empty() && !all.is_control_affected() ? Tone::kBad : Tone::kUnsure, label,
+        all.attempts_in_words());
     const auto tell = [&](bool is_warning, const std::string& sentence) {
         page.paragraph(sentence + ".", is_warning ? std::optional(Tone::kUnsure) : std::nullopt);
     };
@@ -306,6 +329,8 @@ Document confirm_document(const Confirmation& all) {
         "Assize, a simulator of Kafka, found this anomaly: {}. Its model shows it with {} of {} "
         "seeds. Then the same clients and faults ran on real processes.",
         to_words(adaptation.anomaly), adaptation.shown, kRehearsals));
+    if (shown && !shown->is_replayable())
+        tell(true, "That attempt depended on real time, so its seed may not reproduce it");
     if (!promise.empty()) tell(true, promise);
     tell(all.needs_java_client(), all.clients_in_words());
     tell(all.is_control_affected(), all.control_in_words());
@@ -316,7 +341,10 @@ Document confirm_document(const Confirmation& all) {
     write_runs(page, all);
     write_setup(page, all);
     page.footer();
-    page.code("Reproduce", all.command);
+    if (shown)
+        page.code(shown->is_replayable() ? "Reproduce" : "Try again",
+                  shown->run->summary.reproduce);
+    page.code("Confirm again", all.command);
     return page;
 }
 

@@ -21,18 +21,21 @@ inline constexpr const char* kControlPlanFile = "control.toml";
 struct Confirmation {
     std::string command;  // The command line that repeats this confirmation.
     std::string on;       // The value of --on, such as "kafka:4.4.0".
+    Clock clock = Clock::kVirtual;
     std::filesystem::path folder;
     Adaptation adaptation;
     real::Distribution kafka;
     SavedRun model = {};  // The simulated run of the adapted plan.
-    /// The attempts, in the order in which they ended. Only the attempt that example() returns
-    /// keeps its KafkaRun::run.
+    /// The attempts, in the order of their seeds. Only the last one can show the anomaly. Only the
+    /// attempt that example() returns keeps its KafkaRun::run.
     std::vector<KafkaRun> attempts = {};
     std::optional<KafkaRun> control = {};  // Empty until the control run has ended.
 
     void add_attempt(KafkaRun attempt);
     /// Returns the most informative attempt. Returns null if no attempt has written a verdict.
     const KafkaRun* example() const;
+    /// Returns the attempt that shows the anomaly, or null if there is none.
+    const KafkaRun* shown() const;
     std::ptrdiff_t count(KafkaRun::Ending ending) const;
     /// Returns "confirmed" or "not confirmed". Returns "undecided" if no attempt has a verdict.
     std::string_view result() const;
@@ -40,8 +43,9 @@ struct Confirmation {
         return control && control->ending == KafkaRun::Ending::kShown;
     }
 
-    /// Returns a text such as "Kafka 4.4.0 showed the anomaly in 3 of 5 attempts". The text also
-    /// mentions the attempts that were inconclusive.
+    /// Returns a text such as "Kafka 4.4.0 shows the anomaly with seed 3". It names the seed only
+    /// if the seed reproduces the run. If no attempt showed the anomaly, the text mentions the
+    /// attempts that were inconclusive.
     std::string attempts_in_words() const;
     /// Returns the reason why the anomaly is not a Kafka bug. Returns an empty string if the
     /// anomaly violates a guarantee that Kafka gives.

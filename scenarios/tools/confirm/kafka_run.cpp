@@ -104,9 +104,9 @@ checkers::Verdict narrowed(checkers::Verdict verdict, const Anomaly& anomaly) {
     return verdict;
 }
 
-KafkaRun judge_kafka_run(const std::filesystem::path& out, int status, const Anomaly& anomaly,
-                         const SavedRun* model) {
-    KafkaRun real_run{.name = out.filename().string()};
+KafkaRun judge_kafka_run(const std::filesystem::path& out, std::uint64_t seed, int status,
+                         const Anomaly& anomaly, const SavedRun* model) {
+    KafkaRun real_run{.name = out.filename().string(), .seed = seed};
     const std::vector<std::string> errors = errors_of_child(out);
     const std::filesystem::path folder = latest_run_in(out);
     auto run = read_saved_run(folder.string());

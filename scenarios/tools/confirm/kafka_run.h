@@ -26,6 +26,7 @@ struct KafkaRun {
         kNoVerdict,
     };
     std::string name;  // The name of the run's folder, such as "attempt-1".
+    std::uint64_t seed = 0;
     Ending ending = Ending::kNoVerdict;
     /// The first occurrence of the anomaly, or the reason why the anomaly did not occur.
     std::string summary = {};
@@ -38,6 +39,8 @@ struct KafkaRun {
     /// Returns "shown", "missed", "idle" or "no-verdict". For a control run, "missed" is replaced
     /// by "held", or by "other-violation" if the run violated another guarantee.
     std::string_view outcome() const;
+    /// Returns true if another run with the same seed has the same events.
+    bool is_replayable() const { return run && run->summary.is_replayable(); }
 };
 
 inline constexpr const char* kControlName = "control";
@@ -59,7 +62,7 @@ std::string violations_in_words(const checkers::Verdict& verdict,
 
 /// Reads the folder of a finished run, and classifies the result. `model` is the simulated run of
 /// the same plan, which is used to produce hints. Pass null for the control run.
-KafkaRun judge_kafka_run(const std::filesystem::path& out, int status, const Anomaly& anomaly,
-                         const SavedRun* model);
+KafkaRun judge_kafka_run(const std::filesystem::path& out, std::uint64_t seed, int status,
+                         const Anomaly& anomaly, const SavedRun* model);
 
 }  // namespace assize::scenarios::confirm

@@ -28,22 +28,4 @@ enum class Substitute : bool {
 /// Requires: no other simulation exists in this thread.
 ChangedPlan with_visible_triggers(const Plan& plan, Substitute substitute = Substitute::kMessage);
 
-/// Returns true if the fault terminates a node. On real Kafka, a new JVM then has to start.
-bool restarts_node(FaultPlan fault);
-
-/// Returns variants of the plan that allow for the slowness of JVMs. There is one variant for each
-/// combination of these changes:
-/// - All times and timeouts are multiplied.
-/// - The warm-up is longer.
-/// - Gaps are inserted between faults that are close together.
-/// - A gap is inserted after each restart, or the restart happens earlier.
-///
-/// The first variant has none of these changes. If a node restarts, all variants have more time for
-/// healing.
-std::vector<ChangedPlan> stretchings_of(ChangedPlan original);
-
-/// The minimum and the maximum time from the start of a JVM until its node opens its ports.
-inline constexpr sim::Duration kJvmStartLeast = sim::Duration::seconds(3);
-inline constexpr sim::Duration kJvmStartMost = sim::Duration::seconds(8);
-
 }  // namespace assize::scenarios::confirm

@@ -164,10 +164,15 @@ class Doctor(unittest.TestCase):
             self.assertIn(words, answer.stdout)
 
     def test_a_graphviz_without_its_plugins_is_reported(self):
-        self.assertIn("Pictures   svg, png, pdf\n", assize("doctor").stdout)
+        self.assertRegex(assize("doctor").stdout, r"Pictures +svg, png, pdf\n")
         answer = assize("doctor", GVBINDIR="/nonexistent")
         self.assertEqual(answer.returncode, INTERNAL)
-        self.assertIn("Pictures   Graphviz cannot draw it as svg", answer.stdout)
+        self.assertRegex(answer.stdout, "Pictures +Graphviz cannot draw it as svg")
+
+    def test_it_says_whether_real_processes_can_run_in_virtual_time(self):
+        error = json.loads(assize("doctor", "--json").stdout)["virtual_time_error"]
+        self.assertRegex(assize("doctor").stdout,
+                         "Virtual time +" + ("not available" if error else "available"))
 
     def with_dpkg_query(self, script: str):
         with tempfile.TemporaryDirectory() as folder:

@@ -4,7 +4,7 @@
     confirm_test.py PROGRAM
 
 The stand-in differs from the model in two ways: a crash loses all its records, and it sends no
-heartbeats.
+heartbeats. It runs only in real time.
 """
 
 import fcntl
@@ -63,7 +63,7 @@ class WithStandIn(unittest.TestCase):
 
     def confirm(self, what: str, *options, code, attempts=1):
         return self.call(PROGRAM, "confirm", what, "--on", self.on, f"--attempts={attempts}", "-j3",
-                         *options, code=code)
+                         "--real-time", *options, code=code)
 
     def written(self, name: str) -> Path:
         (folder,) = self.folder.glob("out/confirm-*")
@@ -73,29 +73,36 @@ class WithStandIn(unittest.TestCase):
 class Confirm(WithStandIn):
     def test_an_anomaly_of_both_targets_is_confirmed_and_the_folder_is_complete(self):
         self.call(PROGRAM, "run", self.plan(DUPLICATE), code=0)
-        answer = self.confirm("out/latest", "--json", code=SHOWN, attempts=2)
+        answer = self.confirm("out/latest", "--json", "--seed=7", code=SHOWN, attempts=3)
         found = json.loads(answer.stdout)
         self.assertEqual(found, json.loads(self.written("confirm.json").read_bytes()))
-        self.assertEqual((found["result"], found["shown"]), ("confirmed", 2))
+        self.assertEqual((found["result"], found["shown"]), ("confirmed", 1))
+        self.assertEqual((found["seed"], found["clock"], found["replayable"]), (7, "real", False))
+        # The three attempts ran side by side, but only the lowest seed counts.
+        self.assertEqual([each.name for each in self.written("").glob("attempt-*")], ["attempt-1"])
         self.assertIn("delivery.at-most-once", [each["property"] for each in found["anomaly"]])
         self.assertEqual(found["control"]["outcome"], "held")
         self.assertIn('fate = "drop"', found["control"]["without"])
-        self.assertRegex(answer.stderr, r"attempt-2: Anomaly shown: record .* was written twice")
+        self.assertRegex(answer.stderr, r"attempt-1: Anomaly shown: record .* was written twice")
         self.assertFalse(found["promised"])
         self.assertEqual(shlex.split(found["reproduce"]),
-                         ["assize", "confirm", "out/latest", "--on", self.on, "--attempts", "2"])
+                         ["assize", "confirm", "out/latest", "--seed", "7", "--on", self.on,
+                          "--attempts", "3", "--real-time"])
         for run in (*found["attempts"], found["control"]):
             log = self.written(run["run"] + "/nodes/broker-1.log")
             self.assertIn("an empty disk", log.read_text("utf-8"))
+            verdict = json.loads(self.written(run["run"] + "/verdict.json").read_bytes())
+            self.assertEqual((run["seed"], verdict["seed"]), (7, 7))
 
         story, page = (self.written(name).read_text("utf-8")
                        for name in ("README.md", "confirm.html"))
         for text in (story, page):
-            for part in ("in 2 of 2 attempts", "written twice", "the clients were models",
+            for part in ("may not reproduce it", "written twice", "the clients were models",
                          "not a Kafka bug", "the faults start at", "0.000 ms is 2",
                          *found["versions"].values()):
                 self.assertIn(part, text)
-        self.assertTrue(story.startswith("# CONFIRMED: Kafka 4.4.0 showed the anomaly in 2 of 2"))
+        self.assertRegex(story, r"\A# CONFIRMED: Kafka 4.4.0 showed the anomaly in attempt 1\n")
+        self.assertNotIn("Reproduce", story)
         self.assertIn(r"Scenario: \<b>One\</b> \| two", story)
         self.assertIn("**This is not a Kafka bug", story)
         self.assertNotIn("<b>One", page)
@@ -116,15 +123,16 @@ class Confirm(WithStandIn):
 
     def test_an_attempt_with_another_anomaly_is_a_miss(self):
         answer = self.confirm(self.plan(DUPLICATE + CRASH), code=NOT_SHOWN)
-        self.assertRegex(answer.stdout, r"attempt-1 +Anomaly not shown: other violations: ")
+        self.assertRegex(answer.stdout, r"attempt-1 +1 +Anomaly not shown: other violations: ")
         self.assertRegex(" ".join(answer.stdout.split()),
                          r"(leaders of orders-0|errors of \S+): |those of the model")
-        self.assertRegex(answer.stdout, r"^NOT CONFIRMED: Kafka 4.4.0 .* in 0 of 1 attempt\n")
+        self.assertRegex(answer.stdout, r"^NOT CONFIRMED: Kafka 4.4.0 did not .* in 1 attempt\n")
+        self.assertFalse(self.written("control").exists())
 
     def test_an_attempt_whose_fault_hit_nothing_is_counted_apart(self):
         answer = self.confirm(self.plan(AT_HEARTBEAT), code=NOT_SHOWN)
         self.assertRegex(" ".join(answer.stdout.split()),
-                         r"attempt-1 A fault had no effect: .* fault 1 \(message\) never fired")
+                         r"attempt-1 1 A fault had no effect: .* fault 1 \(message\) never fired")
         self.assertIn("; in 1 a fault had no effect", answer.stdout)
 
     def test_a_control_run_with_the_anomaly_is_a_warning(self):
@@ -137,13 +145,27 @@ class Confirm(WithStandIn):
         answer = self.confirm(self.plan(DUPLICATE), code=UNDECIDED, attempts=2)
         self.assertIn("2 had no verdict", answer.stdout)
         self.assertIn("the last words of the node", answer.stderr)
+        found = json.loads(self.written("confirm.json").read_bytes())
+        self.assertEqual([each["seed"] for each in found["attempts"]], [1, 2])
+        self.assertIsNone(found["seed"])
         self.written("notes.txt").touch()
         self.confirm("small.toml", code=UNDECIDED)
         self.assertFalse(self.written("attempt-2").exists())
         self.assertTrue(self.written("notes.txt").exists())
 
+    def test_the_kafka_that_a_plan_names_is_the_default_and_the_model_ignores_it(self):
+        self.call(PROGRAM, "run", self.plan(DUPLICATE), code=0)
+        plan = (self.folder / "out/latest/plan.toml").read_text("utf-8")
+        (self.folder / "real.toml").write_text(f'on = "{self.on}"\n{plan}', "utf-8")
+        self.environment["STAND_IN_FAILURE"] = "the plan has chosen the stand-in"
+        answer = self.call(PROGRAM, "confirm", "real.toml", "--attempts=1", "--real-time",
+                           code=UNDECIDED)
+        self.assertIn("the plan has chosen the stand-in", answer.stderr)
+        self.assertNotIn("target",
+                         json.loads(self.written("model/latest/verdict.json").read_bytes()))
+
     def test_an_interrupt_keeps_the_attempts_that_have_ended(self):
-        command = [PROGRAM, "confirm", self.plan(DUPLICATE), "--on", self.on, "--attempts=100"]
+        command = [PROGRAM, "confirm", self.plan(DUPLICATE), "--on", self.on, "--real-time"]
         with subprocess.Popen(command, cwd=self.folder, env=self.environment, text=True,
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
             next(line for line in process.stderr if line.startswith("attempt-1"))
@@ -160,7 +182,7 @@ class Confirm(WithStandIn):
             self.addCleanup(os.close, lock)
             fcntl.flock(lock, fcntl.LOCK_EX)
             answer = self.call(PROGRAM, command, self.plan(DUPLICATE), "--on", self.on, "--seed=1",
-                               code=74)
+                               "--real-time", code=74)
             self.assertIn("is in use by another assize", answer.stderr)
             self.assertEqual(list(folder.iterdir()), [])
 
@@ -200,15 +222,15 @@ class Fidelity(WithStandIn):
         (self.folder / "why.toml").write_text(explanations, "utf-8")
         return self.call(sys.executable, "-B", TESTS / "peers/fidelity.py", *arguments, "--on",
                          self.on, "--program", PROGRAM, "--out=results", "--page=page",
-                         "--explanations=why.toml", code=code)
+                         "--explanations=why.toml", "--real-time", code=code)
 
     def page(self) -> str:
         return " ".join((self.folder / "page").read_text("utf-8").split())
 
     def test_a_refusal_is_listed_by_its_reason_and_not_measured_again(self):
         self.assertIn("exit code 65", self.fidelity("scenarios", "ignored_sync").stdout)
-        self.assertRegex(self.page(), r"rejected 1 because.*### Rejected - The nodes use the disk "
-                                      r"of this machine \(1\): `ignored_sync`")
+        self.assertRegex(self.page(), r"rejected 1 because.*### Rejected - In real time, the "
+                                      r"nodes .* of this machine \(1\): `ignored_sync`")
         self.assertNotIn("ignored_sync", self.fidelity("scenarios", "ignored_sync").stdout)
 
     def test_a_finding_has_a_page_only_while_its_control_holds(self):
@@ -236,8 +258,9 @@ class Fidelity(WithStandIn):
         # The library has no scenario that the stand-in can run, so this one takes a place there.
         results = self.folder / "results/scenarios/leader_crash"
         results.mkdir(parents=True)
-        for name, option, code in ("model", "--clients-only", 0), ("kafka", f"--on={self.on}", 1):
-            answer = self.call(PROGRAM, "run", self.plan(CRASH), "--json", option, code=code)
+        for name, options, code in (("model", ["--clients-only"], 0),
+                                    ("kafka", ["--on", self.on, "--real-time"], 1)):
+            answer = self.call(PROGRAM, "run", self.plan(CRASH), "--json", *options, code=code)
             result = {"status": code, "output": json.loads(answer.stdout), "errors": [], "cpu_s": 1}
             (results / f"{name}.json").write_text(json.dumps(result), "utf-8")
         self.fidelity("page")

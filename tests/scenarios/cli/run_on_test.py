@@ -41,18 +41,31 @@ class BeforeAnythingStarts(InFolder):
         self.assertEqual(list(self.folder.iterdir()), [])
 
     def test_a_plan_that_real_nodes_cannot_be_given_is_refused_by_name(self):
-        self.assertIn("power_loss", self.assize("run power_loss_all --on kafka:4.4.0", BAD_INPUT))
+        for arguments, fault in (("power_loss_all --real-time", "(power_loss)"),
+                                 ("coordinator_moves_slowly", "(delay)")):
+            self.assertIn(fault, self.assize(f"run {arguments} --on kafka:4.4.0", BAD_INPUT))
 
     def test_a_wrong_target_and_options_of_the_model_are_refused(self):
         self.assertIn("kafka:", self.assize("run leader_crash --on localhost:9092", USAGE))
         self.assize("run leader_crash --on kafka:no/such/folder", USAGE)
         self.assize("run zk_leader_crash --on kafka:4.4.0", USAGE)
-        for option in "--check-determinism", "--metrics", "--clients-only":
+        for option in "--metrics", "--clients-only":
             self.assertIn(option, self.assize(f"run leader_crash --on kafka:4.4.0 {option}", USAGE))
+        self.assertIn("--real-time", self.assize("run leader_crash --real-time", USAGE))
 
     def test_a_missing_java_is_named(self):
         self.env = {"PATH": str(self.folder), "HOME": str(self.folder)}
         self.assertIn("Java", self.assize("run leader_crash --on kafka:4.4.0", MISSING))
+
+
+class PlanForKafka(InFolder):
+    def test_it_runs_on_the_kafka_that_it_names_unless_the_model_is_asked_for(self):
+        self.assize("run leader_crash", HELD)
+        plan = (self.folder / "out/latest/plan.toml").read_text("utf-8")
+        (self.folder / "real.toml").write_text('on = "kafka:no/such/folder"\n' + plan, "utf-8")
+        self.assize("run real.toml", USAGE)
+        self.assize("run real.toml --on model", HELD)
+        self.assertNotIn("target", self.verdict())
 
 
 class ClientsOnly(InFolder):

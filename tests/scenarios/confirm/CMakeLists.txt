@@ -5,6 +5,7 @@ assize_test(
   ../library/library_file.cpp
   adaptation_test.cpp
   anomaly_test.cpp
+  confirmation_test.cpp
   DEPENDS
   assize_tools
   GTest::gmock)

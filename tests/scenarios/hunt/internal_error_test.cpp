@@ -15,12 +15,18 @@ namespace assize::scenarios {
 namespace {
 
 void run_with_failed_assertion(const std::string& trace_file) {
-    LiveOptions live{.reproduce = "assize run small", .trace_file = trace_file};
-    live.run_on_nodes = [](const Plan& plan, RunOptions options) {
+    // The runner for real Kafka is the only way to add an option to the run.
+    set_runner_for_kafka([](const Plan& given, RunOptions options) {
         options.after_step = [](const World&) { CHECKER_ASSERT(false, "the records add up"); };
-        return run(plan, options);
-    };
-    run_live(small_plan(0x2a), live, CommonOptions());
+        return run(small_plan(given.seed), options);
+    });
+    Plan plan = small_plan(0x2a);
+    plan.on = "kafka:4.4.0";
+    run_live(plan,
+             {.reproduce = "assize run small",
+              .trace_file = trace_file,
+              .nodes_folder = testing::TempDir()},
+             CommonOptions());
 }
 
 void run_with_miscounted_send() {

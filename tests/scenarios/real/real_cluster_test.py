@@ -33,8 +33,8 @@ class RealClusterTest(unittest.TestCase):
         plan.write_text(stand_in.PLAN + faults)
         run = self.enterContext(subprocess.Popen(
             [PROGRAM, "run", plan, "--on", self.on, "--json", "--out", self.folder / "out",
-             *options], env=self.environment, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-            text=True))
+             "--real-time", *options], env=self.environment, stdout=subprocess.PIPE,
+            stderr=subprocess.PIPE, text=True))
         self.addCleanup(run.kill)
         return run
 
@@ -71,12 +71,18 @@ class RealClusterTest(unittest.TestCase):
 
     def assert_is_never_run_again(self, verdict: dict):
         self.assertFalse(verdict["target"]["replayable"])
-        self.assertIn(f"--on {self.on}", verdict["reproduce"])
+        self.assertEqual(verdict["clock"], "real")
+        self.assertIn(f"--on {self.on} --real-time", verdict["reproduce"])
         for command in "replay", "shrink", "why", "diff", "timeline":
             done = subprocess.run([PROGRAM, command, verdict["folder"]], capture_output=True,
                                   text=True, check=False)
             self.assertEqual(done.returncode, 0 if command == "timeline" else 65, done.stderr)
             self.assertIn("real Kafka", done.stdout + done.stderr)
+
+    def test_determinism_cannot_be_checked_in_real_time(self):
+        run = self.start("", "--check-determinism")
+        self.assertIn("needs virtual time", run.communicate()[1])
+        self.assertEqual(run.returncode, 64)
 
     def test_no_fault_hits_the_polling(self):
         verdict = self.verdict('''[[fault]]

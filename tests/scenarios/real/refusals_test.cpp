@@ -18,20 +18,34 @@ Plan plan_in_library(const std::string& name) {
     return plan_of(read_library_file(name), 1);
 }
 
-std::string refusals_with(FaultAction action, std::variant<AtTime, AtEvent> begins = AtTime{1_s}) {
+std::string refusals_with(FaultAction action, std::variant<AtTime, AtEvent> begins = AtTime{1_s},
+                          Clock clock = Clock::kReal) {
     Plan plan = plan_in_library("stale_min_isr");
     plan.faults.push_back({.action = std::move(action), .begins = std::move(begins), .line = 70});
-    return to_string(refusals_of(plan, "x.toml"));
+    return to_string(refusals_of(plan, "x.toml", clock));
 }
 
 TEST(RealRefusals, name_the_fault_its_line_and_the_reason) {
     EXPECT_THAT(refusals_with(fault::PowerLoss{"broker-1"}),
-                HasSubstr("x.toml:70:1: fault 5 (power_loss) cannot be given to a real Kafka: a "
-                          "process cannot be made to lose its unsynced writes"));
+                HasSubstr("x.toml:70:1: fault 5 (power_loss) cannot be given to a real Kafka: in "
+                          "real time, the nodes use the disk and the clock of this machine"));
     EXPECT_EQ(refusals_with(fault::Wipe{"broker-1"}), "");
 }
 
-TEST(RealRefusals, allow_a_fault_of_clocks_only_if_it_can_hit_no_node) {
+TEST(RealRefusals, allow_faults_of_disks_and_clocks_in_virtual_time_but_no_damaged_files) {
+    const auto in_virtual_time = [](FaultAction action) {
+        return refusals_with(std::move(action), AtTime{1_s}, Clock::kVirtual);
+    };
+    EXPECT_EQ(in_virtual_time(fault::PowerLoss{"broker-1"}), "");
+    EXPECT_EQ(in_virtual_time(fault::ClockJump{"broker-1", 1_s}), "");
+    EXPECT_THAT(refusals_of(plan_in_library("ignored_sync"), "x.toml", Clock::kVirtual),
+                ElementsAre());
+    EXPECT_THAT(
+        to_string(refusals_of(plan_in_library("corrupt_record"), "x.toml", Clock::kVirtual)),
+        HasSubstr("cannot be damaged"));
+}
+
+TEST(RealRefusals, in_real_time_allow_a_fault_of_clocks_only_if_it_can_hit_no_node) {
     for (const Target target : {"producer-1", "clients", "member(billing, 0)"})
         EXPECT_EQ(refusals_with(fault::ClockJump{target, 1_s}), "") << target;
     for (const Target& target : std::vector<Target>{"zookeeper-1", "leader(orders-0)", "rack(a)",
@@ -69,16 +83,24 @@ TEST(RealRefusals, list_all_settings_at_once) {
     plan.security.protocol = SecurityProtocol::kSsl;
     plan.cluster.first_producer_epoch = 7;
     plan.cluster.nodes.back().clock.wall_drift = sim::Drift::parts_per_billion(5);
-    EXPECT_THAT(to_string(refusals_of(plan, "x.toml")),
+    EXPECT_THAT(to_string(refusals_of(plan, "x.toml", Clock::kReal)),
                 AllOf(HasSubstr("TLS"), HasSubstr("first_producer_epoch"), HasSubstr("clock")));
 }
 
 TEST(RealRefusals, leave_the_models_scheduling_to_a_note) {
     Plan plan = plan_in_library("stale_min_isr");
-    EXPECT_THAT(notes_on_ignored_settings(plan), ElementsAre());
+    EXPECT_THAT(notes_on_ignored_settings(plan, Clock::kVirtual), ElementsAre());
     plan.cluster.refuses_early_fetches = true;
-    EXPECT_THAT(notes_on_ignored_settings(plan), ElementsAre(HasSubstr("refuses_early_fetches")));
-    EXPECT_THAT(refusals_of(plan, "x.toml"), ElementsAre());
+    EXPECT_THAT(notes_on_ignored_settings(plan, Clock::kVirtual),
+                ElementsAre(HasSubstr("refuses_early_fetches")));
+    EXPECT_THAT(refusals_of(plan, "x.toml", Clock::kVirtual), ElementsAre());
+}
+
+TEST(RealRefusals, note_that_start_up_is_ignored_only_in_real_time) {
+    Plan plan = plan_in_library("stale_min_isr");
+    plan.cluster.nodes.back().start_up = 2_s;
+    EXPECT_THAT(notes_on_ignored_settings(plan, Clock::kVirtual), ElementsAre());
+    EXPECT_THAT(notes_on_ignored_settings(plan, Clock::kReal), ElementsAre(HasSubstr("start_up")));
 }
 
 }  // namespace

@@ -1,7 +1,8 @@
 """A Java and a distribution of Kafka for tests: `assize serve` stands in for the only node.
 
 As a module it has make(). As a program it is that `java`. The node keeps its records in memory, so
-each restart loses them all.
+each restart loses them all. It runs only with `--real-time`, because it needs timers and the
+environment of the test, which a supervised program does not get.
 """
 
 import os

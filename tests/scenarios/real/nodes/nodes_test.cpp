@@ -190,8 +190,8 @@ TEST(RealSettings, a_node_has_those_of_the_cluster_overridden_by_its_own) {
     EXPECT_EQ(file["num.io.threads"], "9");
     EXPECT_EQ(file["broker.rack"], "east");
     EXPECT_EQ(file["process.roles"], "broker,controller");
-    EXPECT_EQ(file["log.dirs"], "./data/broker-2/logs-1,./data/broker-2/logs-2");
-    EXPECT_EQ(file["metadata.log.dir"], "./data/broker-2/logs-2");
+    EXPECT_EQ(file["log.dirs"], "./data/broker-2/a,./data/broker-2/b");
+    EXPECT_EQ(file["metadata.log.dir"], "./data/broker-2/b");
     EXPECT_EQ(file["controller.quorum.voters"],
               fmt::format("1@broker-1:{0},2@broker-2:{0}", addresses.port(Service::kController)));
 }
@@ -205,8 +205,6 @@ TEST(RealSettings, a_plan_cannot_aim_a_node_at_another_cluster_folder_or_class) 
                             {"controller.quorum.bootstrap.servers", "foreign:9093"},
                             {"zookeeper.connect", "foreign:2181"},
                             {"host.name", "foreign"},
-                            {"log.dir", "/foreign"},
-                            {"metadata.log.dir", "/foreign/metadata"},
                             {"kafka.csv.metrics.dir", "/foreign"},
                             {"metric.reporters", "foreign.Reporter"},
                             {"config.providers", "foreign"},
@@ -225,6 +223,22 @@ TEST(RealSettings, a_plan_cannot_aim_a_node_at_another_cluster_folder_or_class) 
         EXPECT_TRUE(
             mentions(refused_settings(cluster).at(0), "`advertised.listeners` of broker-1"));
     }
+}
+
+TEST(RealSettings, a_path_of_the_plan_stays_inside_the_data_folder_of_the_node) {
+    ClusterConfig cluster = ClusterConfig::combined(1);
+    cluster.settings = {
+        {"log.dir", "/../etc"}, {"log.dirs", "/../etc"}, {"metadata.log.dir", "../../metadata"}};
+    Settings file = kafka_settings(cluster, cluster.nodes[0], Addresses::reserve(cluster).value());
+    EXPECT_EQ(file["log.dirs"], "./data/broker-1/etc");
+    EXPECT_EQ(file["metadata.log.dir"], "./data/broker-1/metadata");
+    EXPECT_FALSE(file.contains("log.dir"));
+}
+
+TEST(RealSettings, zookeeper_keeps_its_data_in_a_folder_of_its_own) {
+    const ClusterConfig cluster = ClusterConfig::with_zookeeper(1, 1);
+    EXPECT_EQ(zookeeper_settings(cluster, 1, Addresses::reserve(cluster).value()).at("dataDir"),
+              "./data/zookeeper-1/zookeeper");
 }
 
 TEST(RealSettings, a_value_cannot_begin_another_line) {
@@ -265,7 +279,7 @@ TEST_F(NodesWithFakeJava, a_node_follows_signals_and_its_log_goes_on_after_a_res
 TEST_F(NodesWithFakeJava, data_survives_a_crash_and_a_wipe_gives_a_formatted_disk_with_a_new_id) {
     const auto nodes = prepare(one_node()).value();
     NodeProcess& node = nodes->node("broker-1");
-    const fs::path logs = root_ / "run/data/broker-1/logs-1";
+    const fs::path logs = root_ / "run/data/broker-1/kafka-logs";
     start(node);
     const std::string ids = text_of(logs / "meta.properties");
     EXPECT_TRUE(mentions(ids, "node.id=1\n"));

@@ -21,20 +21,20 @@ using namespace sim::literals;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
-using Command = std::vector<std::string>;
+using Argv = std::vector<std::string>;
 
-Command python(const std::string& function) {
+Argv python(const std::string& function) {
     return {"/usr/bin/python3", "-B", "/srv/tests/guest.py", function};
 }
 
-Command cpp(const std::string& name) {
+Argv cpp(const std::string& name) {
     return {"/srv/guest", name};
 }
 
 /// A simulation with one host, whose disk is the working folder of the programs.
-class Machine {
+class Computer {
 public:
-    explicit Machine(std::uint64_t seed = 1, sim::Duration patience = 20_s)
+    explicit Computer(std::uint64_t seed = 1, sim::Duration patience = 20_s)
         : simulation({.seed = seed}),
           loop(simulation, Clock::kVirtual),
           supervisor(loop, {.sockets = *make_private_folder(),
@@ -42,7 +42,7 @@ public:
                             .patience = patience}) {
         std::filesystem::create_directory(*folder / "disk");
     }
-    ~Machine() { simulation.end(); }
+    ~Computer() { simulation.end(); }
 
     struct Started {
         Program program;
@@ -52,7 +52,7 @@ public:
 
         std::string output() const { return read_whole_file(file).value_or(""); }
     };
-    Started& start(const Command& command) {
+    Started& start(const Argv& command) {
         const std::string name = "guest-" + std::to_string(started_.size() + 1);
         const Sandbox sandbox{.command = command,
                               .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C"},
@@ -70,7 +70,7 @@ public:
     }
     void run_for(sim::Duration time) { loop.run_until(simulation.now() + time); }
     /// Runs a program that must succeed, and returns its output.
-    std::string output_of(const Command& command) {
+    std::string output_of(const Argv& command) {
         const Started& started = start(command);
         run_for(100'000_s);
         EXPECT_EQ(started.status, 0) << started.output();
@@ -97,9 +97,9 @@ protected:
 
     /// Checks that the seed determines the program's output, and returns the output for seed 1.
     static std::string check_seed_decides(
-        const Command& command, const std::filesystem::path& guest = ASSIZE_GUEST_PROGRAM) {
+        const Argv& command, const std::filesystem::path& guest = ASSIZE_GUEST_PROGRAM) {
         const auto run = [&](std::uint64_t seed) {
-            Machine machine(seed);
+            Computer machine(seed);
             machine.guest = guest;
             const std::string output = machine.output_of(command);
             EXPECT_THAT(machine.supervisor.unsupported, IsEmpty());
@@ -121,7 +121,7 @@ protected:
 };
 
 TEST_F(Supervised, EveryWayToWaitTakesVirtualTime) {
-    EXPECT_EQ(Machine().output_of(python("waits")), "3600\n3600\n3600\n3600\n3600\n3600\n3600\n");
+    EXPECT_EQ(Computer().output_of(python("waits")), "3600\n3600\n3600\n3600\n3600\n3600\n3600\n");
 }
 
 TEST_F(Supervised, TheSeedDecidesTimesIdsAddressesAndRandomBytes) {
@@ -141,15 +141,15 @@ TEST_F(Supervised, AStaticGoProgramRepeats) {
 }
 
 TEST_F(Supervised, ALoopThatWatchesTheClockEnds) {
-    Machine machine;
+    Computer machine;
     machine.output_of(cpp("watch_clock"));
     EXPECT_TRUE(machine.supervisor.is_repeatable);
     EXPECT_LT(machine.supervisor.calls.size(), 3000);
 }
 
 TEST_F(Supervised, AProgramFollowsItsProcessAndItsHostsClock) {
-    Machine machine;
-    Machine::Started& started = machine.start(python("ticks"));
+    Computer machine;
+    Computer::Started& started = machine.start(python("ticks"));
     machine.run_for(1500_ms);
     started.process->pause();
     machine.run_for(60_s);
@@ -164,15 +164,15 @@ TEST_F(Supervised, AProgramFollowsItsProcessAndItsHostsClock) {
 }
 
 TEST_F(Supervised, ProgramsTalkOverTcpWithBlockingCalls) {
-    Machine machine;
-    const Machine::Started& server = machine.start(python("serves"));
+    Computer machine;
+    const Computer::Started& server = machine.start(python("serves"));
     EXPECT_EQ(machine.output_of(python("connects")), "refused\n('127.0.0.5', 80) 3000000 bytes\n");
     EXPECT_EQ(server.output(), "('127.0.0.5', 80) 127.0.0.1\n");
 }
 
 TEST_F(Supervised, ACrashKeepsEverythingAndAPowerLossOnlyWhatWasSynced) {
-    Machine machine;
-    const Machine::Started& writer = machine.start(python("stores"));
+    Computer machine;
+    const Computer::Started& writer = machine.start(python("stores"));
     machine.run_for(10_s);
     writer.process->crash();
     EXPECT_EQ(machine.output_of(python("lists")),
@@ -190,7 +190,7 @@ TEST_F(Supervised, ACrashKeepsEverythingAndAPowerLossOnlyWhatWasSynced) {
 TEST_F(Supervised, TheFaultsOfTheSimulatedDiskReachTheProgram) {
     using enum sim::DiskOperation;
     const auto output_with = [](sim::DiskOperation operation, sim::DiskFaultEffect effect) {
-        Machine machine;
+        Computer machine;
         const auto fault = machine.host.disk().install(
             {.path = "/file", .operation = operation, .effect = effect});
         return machine.output_of(python("appends"));
@@ -202,10 +202,10 @@ TEST_F(Supervised, TheFaultsOfTheSimulatedDiskReachTheProgram) {
 }
 
 TEST_F(Supervised, SignalsEndProcesses) {
-    Machine machine;
+    Computer machine;
     EXPECT_EQ(machine.output_of(python("kills_child")), "-9\n-15\n");
-    const Machine::Started& aborting = machine.start(cpp("abort"));
-    const Machine::Started& missing = machine.start({"/no/such/program"});
+    const Computer::Started& aborting = machine.start(cpp("abort"));
+    const Computer::Started& missing = machine.start({"/no/such/program"});
     machine.run_for(1_s);
     EXPECT_EQ(aborting.status, 128 + SIGABRT);
     EXPECT_EQ(missing.status, 127);
@@ -213,8 +213,8 @@ TEST_F(Supervised, SignalsEndProcesses) {
 }
 
 TEST_F(Supervised, NoProcessOutlivesACrashOrTheSupervisor) {
-    Machine machine;
-    const Machine::Started& started = machine.start(python("leaves_child"));
+    Computer machine;
+    const Computer::Started& started = machine.start(python("leaves_child"));
     machine.run_for(10_s);
     ASSERT_TRUE(is_child_left());
     started.process->crash();
@@ -235,7 +235,7 @@ TEST_F(Supervised, NoProcessOutlivesACrashOrTheSupervisor) {
 }
 
 TEST_F(Supervised, UnsupportedCallsAreReported) {
-    Machine machine;
+    Computer machine;
     EXPECT_EQ(machine.output_of(python("sets_timer")), "-1\n");
     machine.output_of(cpp("deadlock"));
     EXPECT_THAT(machine.supervisor.unsupported,
@@ -244,7 +244,7 @@ TEST_F(Supervised, UnsupportedCallsAreReported) {
 }
 
 TEST_F(Supervised, ARunWithAnInterruptedThreadIsNotCalledRepeatable) {
-    Machine machine(1, 50_ms);
+    Computer machine(1, 50_ms);
     machine.output_of(cpp("spin"));
     EXPECT_FALSE(machine.supervisor.is_repeatable);
     EXPECT_THAT(machine.supervisor.unsupported, ElementsAre(HasSubstr("without a system call")));

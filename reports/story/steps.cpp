@@ -28,6 +28,9 @@ public:
         add_witness();
         add_outage();
         add_reasons_for_stall();
+        // An uncaught exception or a fatal error in a real node matters, whatever the result is.
+        if (const auto logged = events_.of({"node_error_logged"}); !logged.empty())
+            add(logged.front(), event_sentence(events_, logged.front(), ""));
         add_client_error();
         add_deletion();
         story.about_steps = add_faults();

@@ -39,6 +39,8 @@ inline constexpr EventWords kProcessWords[] = {
      "shutting down", Mark::kOther, kHigh, kCluster},
     {BrokerStateChanged::kName, "", "state {from:words} -> {to:words}", "{to:words}", Mark::kOther},
     {NodeFailed::kName, "", "failed: {why}", "failed", Mark::kCrash, kMust, kAlways, "{why}"},
+    {"node_error_logged", "", "logged an error: {message}[: {exception}]", "error", Mark::kOther,
+     kMust, kAlways, "{message}"},
     {KraftFailed::kName, "", "failed in the metadata quorum: {why}", "failed", Mark::kCrash, kMust,
      kAlways, "{why}"},
     {ControllerFailed::kName, "", "failed as a controller: {why}", "failed", Mark::kCrash, kMust,

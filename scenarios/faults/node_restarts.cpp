@@ -25,8 +25,7 @@ bool has_offline_replica(const model::metadata::MetadataImage& image, model::Bro
 
 /// Returns true if a broker runs without some of its log directories.
 bool has_given_up_a_disk(const World& world, const std::string& name) {
-    // A real Kafka cluster never gets disk faults, so only simulated brokers need the check.
-    if (!world.cluster().model_cluster()) return false;
+    if (!world.cluster().model_cluster()) return world.cluster().has_offline_directory(name);
     const auto* view = world.model_cluster().view(name);
     const auto* image = world.model_cluster().image();
     if (!view || !image || view->broker_state() != model::BrokerState::kRunning) return false;

@@ -5,6 +5,7 @@
 
 #include "model/legend.h"
 #include "scenarios/plan/gateway_facts.h"
+#include "scenarios/plan/real_node_facts.h"
 
 namespace assize::scenarios {
 
@@ -13,6 +14,7 @@ const std::vector<sim::LegendEntry>& event_kinds() {
         std::vector<sim::LegendEntry> kinds = sim::legend();
         std::ranges::move(model::legend(), std::back_inserter(kinds));
         kinds.push_back(sim::legend_entry<serve::ClientDropped>());
+        kinds.push_back(sim::legend_entry<real::NodeErrorLogged>());
         return kinds;
     }();
     return kKinds;

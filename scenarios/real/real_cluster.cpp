@@ -14,6 +14,8 @@
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/real/cold_start.h"
+#include "scenarios/real/inside/final_files.h"
+#include "scenarios/real/inside/log_tail.h"
 #include "scenarios/real/nodes/nodes.h"
 #include "scenarios/real/polled_view.h"
 #include "scenarios/real/proxy/proxy.h"
@@ -81,9 +83,16 @@ public:
     const model::metadata::TopicImage* find_topic(const model::Uuid& id) const override {
         return view_.image().topics.find(id);
     }
+    bool has_offline_directory(std::string_view node) const override {
+        return tails_.find(node)->second.has_offline_directory() &&
+               broker_state(node) == model::BrokerState::kRunning;
+    }
+    std::vector<std::string> judge(const checkers::CheckerSet& checked,
+                                   checkers::Verdict& verdict) override;
 
 private:
     void add_host(const std::string& name, const auto& node);
+    void emit_logged_errors(const std::string& node);
     void write_clock();
     void note_overload();
     sim::Result<int, std::string> run_in_real_time(sim::Fiber& fiber, NodeProcess& jvm);
@@ -105,6 +114,7 @@ private:
     std::unique_ptr<Proxy> proxy_;
     std::map<std::string, sim::Host*, std::less<>> hosts_;
     std::map<std::string, sim::Duration> start_ups_;
+    std::map<std::string, LogTail, std::less<>> tails_;
     std::set<std::string, std::less<>> shutting_down_;
     /// For each node that exited by itself, a description of its last exit.
     std::map<std::string, std::string> ended_by_itself_;
@@ -144,6 +154,22 @@ void RealCluster::add_host(const std::string& name, const auto& node) {
     if (node.bandwidth) simulation_.network().limit_host(added.id(), *node.bandwidth);
     hosts_[name] = &added;
     start_ups_.emplace(name, node.start_up);
+    tails_.try_emplace(name, nodes_.node(name).log());
+}
+
+void RealCluster::emit_logged_errors(const std::string& node) {
+    // Incarnation::emit() would drop the last lines of a process that a fault has just killed.
+    const sim::Emitter emitter{process(node).id(), process(node).incarnation_id()};
+    for (const NodeErrorLogged& each : tails_.at(node).read())
+        simulation_.trace().emit(simulation_.now(), emitter, each, {.changed = sim::Changed::kYes});
+}
+
+std::vector<std::string> RealCluster::judge(const checkers::CheckerSet& checked,
+                                            checkers::Verdict& verdict) {
+    // In virtual time, the JVMs stand still while the simulation does not run.
+    for (const auto& each : hosts_) nodes_.node(each.first).kill();
+    for (const auto& each : hosts_) nodes_.node(each.first).stop();
+    return judge_files(plan_, *this, nodes_, view_.image(), checked, verdict);
 }
 
 void RealCluster::write_clock() {
@@ -195,6 +221,7 @@ sim::Result<void, std::string> RealCluster::open_proxy() {
 void RealCluster::run_until(sim::Instant limit) {
     loop_.run_until(limit);
     if (loop_.left_out() != left_out_at_last_line_) write_clock();
+    for (const auto& each : tails_) emit_logged_errors(each.first);
     if (view_.update() && is_warm_) facts_.emit();
     has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
 }
@@ -229,6 +256,8 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
     while (jvm.is_running() || (needs_zookeeper && !has_had_zookeeper_))
         fiber.sleep(kLookAtJvmAfter);
     if (shutting_down_.contains(node.name)) return;
+    emit_logged_errors(node.name);
+    tails_.at(node.name).begin_jvm();
     proxy_->serve(fiber, node.name);
     for (const Service service : node.services) {
         if (service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection)
@@ -237,6 +266,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
             [this, &node, service](sim::Fiber& own) { view_.poll(own, node.name, service); });
     }
     const auto status = supervisor_ ? jvm.run(fiber, *supervisor_) : run_in_real_time(fiber, jvm);
+    emit_logged_errors(node.name);
     if (status && shutting_down_.contains(node.name)) return;
     ended_by_itself_[node.name] = status ? fmt::format("ended by itself with status {}", *status)
                                          : fmt::format("could not be started ({})", status.error());

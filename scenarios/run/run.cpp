@@ -461,6 +461,10 @@ void Run::finish(bool is_complete) {
     result_.verdict = checkers_.finish(expectations(plan_), options_.caveats);
     if (options_.external_clients)
         options_.external_clients->judge(checkers_.run_state(), result_.verdict);
+    if (is_complete) {
+        const auto notes = world_->cluster().judge(checkers_, result_.verdict);
+        result_.notes.insert(result_.notes.begin(), notes.begin(), notes.end());
+    }
     conclude(result_.verdict, result_.errors);
     if (!is_complete) checkers::mark_incomplete(result_.verdict);
     result_.is_empty = is_empty_run(plan_, result_);

@@ -12,6 +12,11 @@
 #include "sim/result.h"
 #include "sim/simulation.h"
 
+namespace assize::checkers {
+class CheckerSet;
+struct Verdict;
+}  // namespace assize::checkers
+
 namespace assize::scenarios {
 
 /// The nodes of a run, which are either simulated by the model or real processes (scenarios/real/).
@@ -59,6 +64,16 @@ public:
     virtual std::optional<model::BrokerState> broker_state(std::string_view broker) const = 0;
     /// Returns null if no node knows the topic. Works even if there is no active controller.
     virtual const model::metadata::TopicImage* find_topic(const model::Uuid& id) const = 0;
+
+    // --- Only for real nodes. The model shows these things in its views and events.
+
+    /// Returns true if the node is a running broker that has taken a log directory offline.
+    virtual bool has_offline_directory(std::string_view) const { return false; }
+    /// Amends the verdict of a complete run with what the nodes' files show, and returns notes for
+    /// the report. The simulation must not run afterwards.
+    virtual std::vector<std::string> judge(const checkers::CheckerSet&, checkers::Verdict&) {
+        return {};
+    }
 };
 
 using ClusterResult = sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>;

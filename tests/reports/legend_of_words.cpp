@@ -4,12 +4,14 @@
 #include <iterator>
 
 #include "model/legend.h"
+#include "scenarios/plan/real_node_facts.h"
 
 namespace assize::reports {
 
 std::vector<sim::LegendEntry> whole_legend() {
     std::vector<sim::LegendEntry> legend = sim::legend();
     std::ranges::copy(model::legend(), std::back_inserter(legend));
+    legend.push_back(sim::legend_entry<scenarios::real::NodeErrorLogged>());
     return legend;
 }
 

@@ -43,6 +43,8 @@ public:
     sim::Result<int, std::string> run(sim::Fiber& fiber, supervisor::Supervisor& supervisor);
     /// Makes the next JVM start with what the simulated disk has kept.
     void lose_power() { has_lost_power_ = true; }
+    /// Returns false if the data folder still has what a power loss or a wipe has destroyed.
+    bool has_current_files() const { return !has_lost_power_ && !needs_blank_disk_; }
 
     /// Starts a JVM, which opens its ports a few seconds later.
     /// Requires: is_running() is false.

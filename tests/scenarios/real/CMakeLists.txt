@@ -3,6 +3,8 @@ assize_test(
   LABEL scenarios
   SOURCES
   ../library/library_file.cpp
+  inside/log_tail_test.cpp
+  inside/replica_files_test.cpp
   nodes/nodes_test.cpp
   proxy/proxy_test.cpp
   refusals_test.cpp

@@ -80,6 +80,7 @@ def run_node(assize: str, properties: Path):
     # After each start the topic is there with the same id, but without records.
     loses_topic = plan.exists() and "STAND_IN_LOSES_TOPIC" in os.environ
     plan.write_text(CLUSTER + ("" if loses_topic else TOPIC) + '[phases]\nfaults = "1h"\n')
+    (plan.parent / "orders-0").mkdir(exist_ok=True)
     if os.fork() == 0:
         print(f"process {os.getpid()} forwards", flush=True)
         forward(controller, broker)

@@ -1,0 +1,166 @@
+#include "scenarios/real/inside/final_files.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/check.h"
+#include "checkers/core/witness.h"
+#include "checkers/properties/delivery/missing_batches.h"
+#include "checkers/properties/ledger_property.h"
+#include "scenarios/os/input_file.h"
+#include "scenarios/real/inside/replica_files.h"
+#include "scenarios/real/nodes/settings.h"
+#include "sim/disk/disk.h"
+#include "sim/host.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+/// Adds the files in one folder of a node's disk, if the folder exists. The simulated disk is used
+/// if the real folder still has what a power loss or a wipe has destroyed.
+void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Disk& disk,
+                         ReplicaFiles& replica) {
+    const bool is_real = nodes.node(replica.broker).has_current_files();
+    const std::filesystem::path real = nodes.folder() / (data_folder_of(replica.broker) + folder);
+    std::error_code error;
+    if (is_real ? !std::filesystem::exists(real, error) : !disk.exists(folder)) return;
+    if (replica.files) replica.error = "it is in two log directories";
+    replica.files.emplace();
+    std::set<std::filesystem::path> paths;
+    if (is_real) paths.insert(std::filesystem::directory_iterator(real, error), {});
+    if (!is_real) std::ranges::copy(disk.paths_below(folder), std::inserter(paths, paths.end()));
+    if (error) replica.error = error.message();
+    for (const std::filesystem::path& path : paths) {
+        const std::string name = path.filename().string();
+        // The log cleaner may have been stopped while it replaced segments by a ".swap" file.
+        if (!name.ends_with(".log") && !name.ends_with(".log.swap") && name != "partition.metadata")
+            continue;
+        std::string& content = (*replica.files)[name];
+        if (auto text = is_real ? read_whole_file(path.string()) : std::string())
+            content = *text;
+        else
+            replica.error = "cannot read " + name;
+        if (!is_real) content = model::wire::Bytes(disk.peek(path.string()).value()).text();
+    }
+}
+
+/// Returns the records that the verdict counts as lost, by partition.
+std::map<std::string, std::vector<LossClaim>> claims_of_loss(const checkers::CheckerSet& checked) {
+    // A record can be missing at its acknowledged offset although a retry has written it elsewhere.
+    std::set<std::pair<std::string, std::int64_t>> missed;
+    for (const checkers::Findings& each : checked.findings()) {
+        if (each.property != checkers::Property::kAckedSurvives) continue;
+        each.for_each_violation([&](const checkers::Violation& violation) {
+            missed.emplace(violation.scope.partition, violation.scope.offsets.begin);
+        });
+    }
+    const checkers::state::Ledger& ledger = checked.run_state().ledger();
+    std::map<std::string, std::vector<LossClaim>> claims;
+    ledger.sends().for_each([&](checkers::state::SendRef ref) {
+        const checkers::state::Send send = ledger.sends().at(ref);
+        if (!send.ok() || send.partition == checkers::state::kNoNumber) return;
+        const std::string& partition = ledger.partition_name(send.partition);
+        const auto told = checkers::location_of(ledger, ref, send.partition, send.offset);
+        if (ledger.record_index().is_lost(ref)
+                ? checkers::may_survive_unread(ref, checked.run_state())
+                : told.survives || told.deleted || !missed.contains({partition, send.offset}))
+            return;
+        claims[partition].push_back(
+            {fmt::format("{}/{}", checkers::producer_of(ledger, ref), ref.number), send.offset,
+             send.acks < 0});
+    });
+    return claims;
+}
+
+PartitionFiles facts_of_partition(const std::string& name, const checkers::RunState& run) {
+    PartitionFiles partition{.name = name,
+                             .is_compacted = run.may_compact(name),
+                             .had_unclean_election = run.losses().unclean_in_view().contains(name)};
+    const std::uint32_t number = run.ledger().find_partition(name);
+    if (number == checkers::state::kNoNumber) return partition;
+    if (const auto* read = run.ledger().record_index().final_read(number)) {
+        partition.read_from = read->final_from;
+        partition.read_end = read->final_end;
+    }
+    return partition;
+}
+
+ReplicaFiles::Role role_of_broker(const model::metadata::PartitionRegistration* state,
+                                  model::BrokerId broker) {
+    using enum ReplicaFiles::Role;
+    if (!state) return kOther;
+    if (state->leader == broker) return kLeader;
+    if (model::metadata::contains(state->isr, broker)) return kInSync;
+    return model::metadata::contains(state->elr, broker) ? kEligible : kOther;
+}
+
+/// WithoutNodes has dropped the expectations that it took to be undecidable. This function restores
+/// one if the scenario expects the violation itself, or a known cause that can explain it.
+void expect_disagreement(const Plan& plan, const std::string& name, checkers::Verdict& verdict) {
+    const auto explains = [&](const checkers::Caveat* caveat) {
+        return caveat->explains.contains(checkers::Anomaly::kReplicaInvariant) &&
+               std::ranges::count(plan.expected_caveats, caveat->info.id) > 0;
+    };
+    if (std::ranges::count(verdict.expectations, name, &checkers::Expectation::property)) return;
+    std::erase_if(verdict.missing_checks,
+                  [&](const auto& each) { return each.sentence.starts_with("whether " + name); });
+    if (plan.expect.contains(name)) {
+        verdict.expectations.push_back({name, plan.expect.at(name)});
+    } else if (std::ranges::any_of(checkers::caveat_catalogue(), explains)) {
+        verdict.expectations.push_back({name, checkers::Status::kViolated});
+    }
+}
+
+}  // namespace
+
+std::vector<std::string> judge_files(const Plan& plan, const ClusterUnderTest& cluster,
+                                     Nodes& nodes, const model::metadata::MetadataImage& image,
+                                     const checkers::CheckerSet& checked,
+                                     checkers::Verdict& verdict) {
+    auto claims = claims_of_loss(checked);
+    for (const auto& [topic, id] : image.topics.ids_by_name()) {
+        for (std::size_t i = 0; i < image.topics.find(id)->partitions.size(); ++i)
+            claims.try_emplace(fmt::format("{}-{}", topic, i));
+    }
+    std::map<std::string, std::vector<std::string>> log_dirs;
+    for (const model::NodeConfig& node : plan.cluster.nodes) {
+        if (node.is_broker())
+            log_dirs[node.name()] = model::config_of(plan.cluster, node)->log_dirs;
+    }
+    FileFindings findings;
+    for (auto& [name, lost] : claims) {
+        PartitionFiles partition = facts_of_partition(name, checked.run_state());
+        partition.lost = std::move(lost);
+        const auto* topic = image.topics.find(checkers::topic_of(name));
+        const auto* state =
+            topic ? topic->partition(std::stoi(name.substr(name.rfind('-') + 1))) : nullptr;
+        if (topic) partition.topic_id = to_string(topic->id);
+        for (const model::NodeConfig& node : plan.cluster.nodes) {
+            ReplicaFiles replica{node.name(), role_of_broker(state, node.id)};
+            // Only a cluster that still leads the partition keeps its ISR up to date.
+            replica.is_serving = state && state->leader && node.is_broker() &&
+                                 cluster.broker_state(node.name()) == model::BrokerState::kRunning;
+            for (const std::string& each : log_dirs[node.name()]) {
+                const auto folder = ("/" / std::filesystem::path(each) / name).lexically_normal();
+                read_replica_folder(folder.string(), nodes, cluster.host(node.name()).disk(),
+                                    replica);
+            }
+            if (replica.files || (state && model::metadata::contains(state->replicas, node.id)))
+                partition.replicas.push_back(std::move(replica));
+        }
+        examine(partition, findings);
+    }
+    for (checkers::PropertyVerdict& each : findings.disagreements) {
+        each.witness = {{checked.run_state().last_event(), "violated here"}};
+        expect_disagreement(plan, each.name, verdict);
+    }
+    return amend(verdict, findings);
+}
+
+}  // namespace assize::scenarios::real

@@ -49,8 +49,8 @@ struct Command {
         return option(names, type, values, meaning)->allow_extra_args(false);
     }
 
-    void flag(const char* names, bool& value, const char* meaning) {
-        parser->add_flag(names, value, meaning);
+    CLI::Option* flag(const char* names, bool& value, const char* meaning) {
+        return parser->add_flag(names, value, meaning);
     }
 
     /// Sets the text at the end of the help.

@@ -18,7 +18,8 @@ namespace assize::scenarios {
 /// logs are equal.
 ///
 /// The file is compressed with gzip. Each line has the virtual time in nanoseconds, the thread, the
-/// name of the call, its first argument, and a hash of the bytes that it wrote, if any:
+/// name of the call, its first argument, and a hash of the bytes that it wrote or of the path that
+/// it opened:
 ///
 ///     5012087344 broker-1/37(kafka-1-raft-io) write 0x5c 9f31c2d07a5be410
 class CallLog {

@@ -19,6 +19,7 @@ constexpr std::int64_t kOwnVdso = kClockPage + 0x1000;
 struct ClockPage {
     std::array<timespec, 8> readings;  // By the id of the clock.
     std::int32_t reads_left = 2000;
+    char null_device[12] = "/dev/null";
 };
 
 // int clock_gettime(clockid_t id, timespec* result). It is machine code, because compiled code
@@ -60,6 +61,10 @@ std::string make_vdso() {
 }
 
 }  // namespace
+
+std::int64_t address_of_null_device() {
+    return kClockPage + std::int64_t{offsetof(ClockPage, null_device)};
+}
 
 timespec to_timespec(sim::Duration time) {
     return {time.nanoseconds() / 1'000'000'000, time.nanoseconds() % 1'000'000'000};

@@ -13,6 +13,9 @@
 
 namespace assize::scenarios::supervisor {
 
+/// The address of the text "/dev/null" in a program that has the clock page.
+std::int64_t address_of_null_device();
+
 timespec to_timespec(sim::Duration time);
 
 /// Returns the reading of a POSIX clock on the fiber's host. A clock of CPU time advances at a

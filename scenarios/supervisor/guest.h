@@ -70,6 +70,7 @@ struct Guest {
     int exit_status = 0;
     int threads_started = 0;
     std::uint16_t ports_chosen = 0;
+    std::int64_t bytes_mapped = 0;
     /// The simulated files that belong to real files, by device and inode.
     std::map<std::pair<dev_t, ino_t>, std::shared_ptr<sim::File>> files = {};
 

@@ -56,8 +56,9 @@ supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::pa
     if (std::filesystem::exists(archive, ignored))
         options = {"-XX:SharedArchiveFile=" + shown("classes.jsa", archive).string()};
     if (clock == Clock::kVirtual) {
-        // With container support, the JVM would read the memory use of the real machine.
-        options.insert(options.end(), {"-XX:-UseContainerSupport", "-XX:ActiveProcessorCount=1"});
+        // A JVM on one processor needs no second compiler thread, and no limits of a container.
+        options.insert(options.end(), {"-XX:-UseContainerSupport", "-XX:CICompilerCount=1",
+                                       "-XX:-UseDynamicNumberOfCompilerThreads"});
         distribution.java = std::filesystem::canonical(distribution.java, ignored);
     }
     jvm.command = java_command(distribution, options);

@@ -60,7 +60,7 @@ public:
     Guest& guest;
     Thread& thread;
     Tracee& memory;
-    std::string written = {};  // The bytes that the call writes, for the call log.
+    std::string written = {};  // The bytes that the call writes or the path that it opens.
 
 private:
     bool has_signal(std::int64_t mask);

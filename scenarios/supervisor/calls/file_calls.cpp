@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <sys/statfs.h>
 
+#include <sys/mman.h>
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
@@ -12,6 +13,7 @@
 #include <map>
 
 #include "scenarios/supervisor/calls/mirrored_file.h"
+#include "scenarios/supervisor/clock_page.h"
 #include "scenarios/supervisor/disk_copy.h"
 #include "sim/disk/disk.h"
 #include "sim/host.h"
@@ -70,7 +72,22 @@ bool is_folder(const Call& call, const std::string& path) {
     return status && status->kind == sim::PathKind::kDirectory;
 }
 
-Answer open_file(Call& call, const DiskPath& path, std::int64_t flags) {
+/// Returns true for the files of /proc and /sys, except those that only describe the process
+/// itself.
+bool reveals_machine(std::string_view path) {
+    for (const char* own : {"exe", "maps", "fd", "cwd", "cmdline", "environ"}) {
+        if (path.starts_with(std::string("/proc/self/") + own)) return false;
+    }
+    return path.starts_with("/proc/") || path.starts_with("/sys/");
+}
+
+/// `name` is the argument with the path. If it is 1, the path is relative to the first argument.
+Answer open_file(Call& call, std::size_t name, std::int64_t flags) {
+    call.written = call.memory.read_text(call[name]);
+    // Such a file appears to be empty. Even the length of a number in it can decide when a garbage
+    // collection starts.
+    if (reveals_machine(call.written)) return call.execute({{name, address_of_null_device()}});
+    const DiskPath path = name == 0 ? path_in(call, 0) : path_at(call, 1);
     if (!path) return kExecute;
     sim::Disk& disk = call.fiber.host().disk();
     if ((flags & O_DIRECTORY) != 0) return execute_if(disk.list(call.fiber, *path));
@@ -152,6 +169,16 @@ Answer sync_mapping(Call& call) {
     return 0;
 }
 
+/// Chooses the address of a mapped file. The kernel's choice would depend on the file system, since
+/// only some align large files for huge pages.
+Answer map_file(Call& call) {
+    constexpr std::int64_t kFirstAddress = 0x5000'0000'0000, kHugePage = 2 << 20;
+    if (call[0] != 0 || (call[3] & MAP_ANONYMOUS) != 0 || call[1] < kHugePage) return kExecute;
+    const std::int64_t address = kFirstAddress + call.guest.bytes_mapped;
+    call.guest.bytes_mapped += (call[1] / kHugePage + 1) * kHugePage;
+    return call.execute({{0, address}});
+}
+
 Answer describe_file_system(Call& call) {
     if (!path_in(call, 0)) return kExecute;
     const sim::Disk& disk = call.fiber.host().disk();
@@ -192,9 +219,9 @@ Answer reject_on_disk(Call& call, bool is_on_disk) {
 std::vector<CallRow> file_calls() {
     using C = Call&;
     return {
-        {2, "open", [](C c) { return open_file(c, path_in(c, 0), c[1]); }},
-        {257, "openat", [](C c) { return open_file(c, path_at(c, 1), c[2]); }},
-        {85, "creat", [](C c) { return open_file(c, path_in(c, 0), O_CREAT | O_TRUNC); }},
+        {2, "open", [](C c) { return open_file(c, 0, c[1]); }},
+        {257, "openat", [](C c) { return open_file(c, 1, c[2]); }},
+        {85, "creat", [](C c) { return open_file(c, 0, O_CREAT | O_TRUNC); }},
         {83, "mkdir", [](C c) { return make_folder(c, path_in(c, 0)); }},
         {258, "mkdirat", [](C c) { return make_folder(c, path_at(c, 1)); }},
         {87, "unlink", [](C c) { return remove_entry(c, path_in(c, 0), false); }},
@@ -205,6 +232,7 @@ std::vector<CallRow> file_calls() {
         {77, "ftruncate", truncate_file},
         {74, "fsync", sync_file},
         {75, "fdatasync", sync_file},
+        {9, "mmap", map_file},
         {26, "msync", sync_mapping},
         {137, "statfs", describe_file_system},
         {217, "getdents64", list_folder},

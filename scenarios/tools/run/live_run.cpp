@@ -174,6 +174,11 @@ sim::Result<reports::EventLog::Origin, std::string> origin_of(const LiveOptions&
     return reports::EventLog::Origin{.file = *folder / kTraceFile, .owner = folder};
 }
 
+PrivateFolder folder_for_nodes(const LiveOptions& options) {
+    if (options.nodes_folder.empty()) return make_private_folder().value_or(nullptr);
+    return std::make_shared<std::filesystem::path>(options.nodes_folder);
+}
+
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {
     constexpr std::int64_t kEventsMost = 300'000;
     // The estimated memory for one event, both in the log and while the reports are generated.
@@ -203,11 +208,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         of_files.file_errors.push_back(origin.error());
         origin = reports::EventLog::Origin{};
     }
-    if (plan.on) {
-        live_run.nodes_folder = options.nodes_folder.empty()
-                                    ? make_private_folder().value_or(nullptr)
-                                    : std::make_shared<std::filesystem::path>(options.nodes_folder);
-    }
+    if (plan.on) live_run.nodes_folder = folder_for_nodes(options);
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
                            .trace_file = origin->file.string(),

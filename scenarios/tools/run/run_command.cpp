@@ -108,7 +108,7 @@ ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& com
     const auto prepared = options.prepare_real_run(*plan, chosen.real_time, choice->path, common);
     if (!prepared) return print_error(prepared.error());
     if (chosen.real_time && options.check_determinism)
-        return print_error(ExitCode::kUsage, "--check-determinism needs virtual time");
+        return print_error(ExitCode::kInternal, "--check-determinism needs virtual time");
     return run_plan(*plan, *choice, chosen, common);
 }
 

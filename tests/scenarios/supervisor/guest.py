@@ -33,7 +33,8 @@ def reveals():
     """Prints what normally differs between two runs."""
     print(time.time_ns(), time.process_time_ns(), os.getpid(), id(object()), hash("text"),
           random.random(), os.urandom(8), open("/dev/urandom", "rb").read(8), os.times(),
-          socket.gethostname(), os.getuid(), sorted(os.environ))
+          socket.gethostname(), os.getuid(), sorted(os.environ), open("/proc/uptime").read(),
+          os.cpu_count())
 
 
 def ticks():

@@ -26,8 +26,10 @@ void add_run_with(Command& command, PrepareRealRun* prepare) {
     command.option("--on", "TARGET", options.on,
                    "Run the scenario on a real Kafka. TARGET is a version, such as kafka:4.4.0, or "
                    "kafka:FOLDER. With `model`, a plan for Kafka is simulated instead");
-    command.flag("--real-time", options.real_time,
-                 "Run Kafka in real time. The seed then does not determine the run");
+    command
+        .flag("--real-time", options.real_time,
+              "Run Kafka in real time. The seed then does not determine the run")
+        ->excludes("--check-determinism");
 }
 
 void add_run_on_model(Command& command) {

@@ -44,11 +44,15 @@ void ConsumersCatchUp::on_event(const Events& event) {
         if (delivered->offset < position.in_deleted) position.in_deleted.reset();
         if (position.in_deleted) position.in_deleted = delivered->offset + 1;
         position.next = delivered->offset + 1;
+    } else if (const auto* poll = event.as<model::RecordsConsumed>()) {
+        const auto known = positions_.find({std::string(process), std::string(poll->partition)});
+        if (known != positions_.end()) on_poll(known->second, *poll, event.id);
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         // Records that a reset skips are checked by delivery.at-least-once, not by this checker.
         const auto known = positions_.find({std::string(process), std::string(set->partition)});
         if (known == positions_.end()) return;
         known->second.was_moved = true;
+        known->second.polled.reset();
         if (known->second.topic_deleted) known->second.next = set->position_after.value();
         if (set->reason != model::PositionReason::kReset) return;
         known->second.next = std::max(known->second.next.value_or(0), set->position_after.value());
@@ -65,16 +69,27 @@ void ConsumersCatchUp::on_event(const Events& event) {
     }
 }
 
+void ConsumersCatchUp::on_poll(Position& position, const model::RecordsConsumed& poll,
+                               sim::EventId event) {
+    position.polled = poll.position_after.value();
+    position.polled_at = event;
+    // Markers and aborted records of the deleted topic can still arrive after the deletion.
+    if (position.in_deleted == poll.position_before.value() && poll.records == 0 &&
+        position.delivered_at == state::kNoEvent)
+        position.next = position.in_deleted = position.polled;
+}
+
 /// Discards what we know about the deliveries from a deleted topic. We keep each consumer's
 /// position, because the consumer continues at that position if the topic is created again and the
 /// position is in range.
 void ConsumersCatchUp::forget(std::string_view topic) {
     for (auto& [key, position] : positions_) {
         if (topic_of(key.second) != topic) continue;
+        const std::optional<std::int64_t> next = std::max(position.next, position.polled);
         position = {.assigned_at = position.assigned_at,
-                    .next = position.next,
+                    .next = next,
                     .topic_deleted = true,
-                    .in_deleted = std::max(position.next, position.in_deleted),
+                    .in_deleted = std::max(next, position.in_deleted),
                     .was_revoked = position.was_revoked};
     }
 }
@@ -98,10 +113,12 @@ bool ConsumersCatchUp::is_pending(const RunState& run) const {
     }
     for (const Loss& loss : run.losses().losses()) {
         for (const auto& [key, position] : positions_) {
-            if (!loss.is_in(key.second) || position.was_moved) continue;
-            const bool has_read_lost =
-                position.next > loss.begin && position.delivered_at < loss.elected_at;
-            if (!has_read_lost || is_member(key.first, run)) continue;
+            if (!loss.is_in(key.second)) continue;
+            const bool has_read_lost = !position.was_moved && position.next > loss.begin &&
+                                       position.delivered_at < loss.elected_at;
+            const bool has_passed_lost =
+                position.polled > loss.begin && position.polled_at < loss.elected_at;
+            if (!(has_read_lost || has_passed_lost) || is_member(key.first, run)) continue;
             if (run.processes().is_running(key.first)) return true;
         }
     }

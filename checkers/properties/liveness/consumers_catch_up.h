@@ -32,7 +32,7 @@ class ConsumersCatchUp final : public PropertyChecker {
 public:
     using Events = EventOf<model::TopicDeleted, model::ReaderAssigned, model::RecordDelivered,
                            model::FinalReadEnded, model::ConsumerPositionSet, model::QuotaCharged,
-                           model::PartitionRevoked>;
+                           model::PartitionRevoked, model::RecordsConsumed>;
 
     /// Requires: The arguments must outlive this object.
     ConsumersCatchUp(const sim::Trace& trace, const state::Ledger& ledger,
@@ -56,6 +56,10 @@ private:
         /// The position in the deleted topic, until the consumer receives a record below it.
         std::optional<std::int64_t> in_deleted = {};
         bool was_revoked = false;  // True if a member has given up the partition.
+        /// The position after the last poll, unless it was set since then. It is above `next` if
+        /// the consumer has passed markers or aborted records.
+        std::optional<std::int64_t> polled = {};
+        sim::EventId polled_at{0};
     };
     struct FinalRead {
         /// The offset of the last record that the read found.
@@ -79,6 +83,7 @@ private:
                               bool reads_committed) const;
     /// Returns true if a consumer's position in a deleted topic makes it seem to have caught up.
     bool seems_caught_up(const std::string& partition, const Position& position) const;
+    static void on_poll(Position& position, const model::RecordsConsumed& poll, sim::EventId event);
     void forget(std::string_view topic);
     void add_consumers(Findings& findings, const RunState& run) const;
     void add_groups(Findings& findings, const RunState& run) const;

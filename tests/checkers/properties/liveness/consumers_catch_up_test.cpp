@@ -36,6 +36,11 @@ protected:
                                                    .topic = "orders",
                                                    .topic_id = ToldTrial::kTopicId});
     }
+    /// consumer-1 passes markers or aborted records.
+    void pass(std::int64_t from, std::int64_t to) {
+        trial.tell("consumer-1",
+                   model::RecordsConsumed{"orders-0", 0, model::Offset(from), model::Offset(to)});
+    }
     PropertyVerdict verdict() { return trial.about(Property::kConsumersCatchUp); }
 
     ToldTrial trial;
@@ -61,6 +66,15 @@ TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_of_a_deleted_topic) {
     delete_topic();
     trial.awaited(true);
     EXPECT_EQ(verdict().status, Status::kVacuous) << "there is nothing to read any more";
+}
+
+TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_that_passed_markers_of_a_deleted_topic) {
+    deliver(0);
+    pass(1, 2);
+    delete_topic();
+    pass(2, 3);
+    end();
+    EXPECT_EQ(verdict().status, Status::kHeld) << "it continues at the end of the new topic";
 }
 
 TEST_F(ConsumersCatchUpTest, holds_for_a_consumer_of_a_partition_that_was_never_added) {
@@ -117,6 +131,13 @@ TEST(ConsumersCatchUp, a_consumer_that_reads_what_comes_later_may_have_got_nothi
 TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_got_nothing_of_a_recreated_topic) {
     for (std::int64_t n = 0; n < 9; ++n) deliver(n);
     delete_topic();
+    end();
+    EXPECT_EQ(in_short(verdict()), "violated*");
+}
+
+TEST_F(ConsumersCatchUpTest, rejects_a_consumer_that_passes_records_without_returning_them) {
+    deliver(0);
+    pass(1, 3);
     end();
     EXPECT_EQ(in_short(verdict()), "violated*");
 }

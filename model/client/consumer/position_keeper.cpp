@@ -23,10 +23,6 @@ std::int64_t timestamp_of(const config::AutoOffsetReset& reset, sim::WallInstant
     return (now - reset.age).since_origin() / sim::Duration::milliseconds(1);
 }
 
-std::optional<LeaderEpoch> from_the_wire(std::int32_t epoch) {
-    return epoch >= 0 ? std::optional(LeaderEpoch(epoch)) : std::nullopt;
-}
-
 }  // namespace
 
 void PositionKeeper::run(sim::Fiber& fiber) {
@@ -115,8 +111,10 @@ void PositionKeeper::on_offset(sim::Fiber& fiber, PartitionState& state,
         state.back_off(fiber.now() + config_.request_timeout);
         return;
     }
-    state.set_position(fiber.incarnation(), Offset(answer.offset),
-                       from_the_wire(answer.leader_epoch), PositionReason::kReset);
+    // The position has no leader epoch until a record is read. So it is not validated, and it is
+    // committed without an epoch. Source: Kafka, OffsetFetcherUtils.resetPositionIfNeeded.
+    state.set_position(fiber.incarnation(), Offset(answer.offset), std::nullopt,
+                       PositionReason::kReset);
     assignment_.arrived.notify_all();
     assignment_.work.notify_all();
 }

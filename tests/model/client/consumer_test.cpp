@@ -280,6 +280,20 @@ TEST(Consumer, goes_back_to_where_the_log_parts_from_what_it_has_read) {
     EXPECT_EQ(values, (Texts{"0=a", "1=b", "1=x", "2=y"}));
 }
 
+TEST(Consumer, does_not_validate_the_position_of_a_reset) {
+    ConsumerWorld world;
+    world.config.auto_offset_reset = config::AutoOffsetReset::kLatest;
+    world.cluster.append("orders", 0, "a");
+    world.cluster.append("orders", 0, "b");
+    world.cluster.sim.at(sim::Instant::at(1_s), [&] { lose_the_tail(world.cluster); });
+    Texts values;
+    world.run(20_s, [&](sim::Fiber& fiber, Consumer& consumer) {
+        consumer.assign({kOrders});
+        values = read(fiber, consumer, 10_s);
+    });
+    EXPECT_EQ(values, Texts{"2=y"});
+}
+
 TEST(Consumer, says_where_the_log_parts_when_it_may_not_go_back) {
     ConsumerWorld world;
     world.config.auto_offset_reset = config::AutoOffsetReset::kNone;

@@ -242,7 +242,9 @@ void Outages::on_deleted(const model::TopicDeleted& fact) {
 }
 
 void Outages::update(Partition& partition) {
-    const State& state = partition.states.back();
+    State& state = partition.states.back();
+    if (partition.last_leader && !partition.leaders.contains(*partition.last_leader))
+        state.led_until = std::min(state.led_until, run_.now());
     const bool exists = !partition.topic_id.empty();
     const bool is_led = runs_any(partition.leaders);
     const bool has_few = std::cmp_less(state.isr.size(), state.min_isr);

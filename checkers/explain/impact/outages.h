@@ -65,6 +65,9 @@ public:
         Brokers replicas;
         Brokers isr;
         std::int32_t min_isr;
+        /// The time at which `leader` stopped leading. The state remains the latest one until
+        /// another epoch has a leader, which may never happen.
+        sim::Instant led_until = sim::Instant::never();
     };
     struct Partition {
         std::string name = {};

@@ -74,6 +74,8 @@ std::string SettingsInForce::how_ignored(const Change& change, std::int32_t brok
     for (const auto& [id, partition] : evidence_.outages.partitions()) {
         const Outages::State& state = partition.state_at(calm.from);
         if (topic_of(partition.name) != fact.resource || state.leader != broker) continue;
+        // Only a leader reports the value that it uses.
+        if (state.led_until <= calm.from) continue;
         // A leader needs at most all replicas. After a reassignment, only the ISR is up to date.
         const std::int64_t wanted = std::atoll(fact.value->c_str());
         const auto least = std::min({wanted, std::ssize(state.replicas), std::ssize(state.isr)});

@@ -341,6 +341,16 @@ TEST(SettingsInForce, a_leader_must_use_the_new_minimum_of_in_sync_replicas) {
     }
 }
 
+TEST(SettingsInForce, a_former_leader_without_a_successor_need_not_use_the_new_minimum) {
+    CalmTrial trial;
+    trial.tell("broker-1",
+               model::BecameFollower{model::BrokerId(1), ToldTrial::kTopicId, model::LeaderEpoch(1),
+                                     model::PartitionEpoch(1), std::nullopt, model::Offset(0)});
+    trial.alter("min.insync.replicas", "3");
+    trial.wait(5_s);
+    EXPECT_EQ(trial.found(Property::kTimeoutsEnforced, "still led"), "");
+}
+
 TEST(SettingsInForce, a_leader_may_append_a_forbidden_batch_only_for_a_moment) {
     for (const sim::Duration later : {1_s, 5_s}) {
         CalmTrial trial;

@@ -21,6 +21,40 @@ std::int64_t RecreatedReplicas::registration_of(std::int32_t broker) const {
     return found == registrations.end() ? -1 : found->second;
 }
 
+/// One controller repeats a request for as long as the broker keeps its registration. Without a
+/// change of either, the request to delete the log must therefore have arrived.
+bool RecreatedReplicas::could_miss_removal(std::int32_t broker, const Held& held,
+                                           std::optional<std::int32_t> controller_epoch) const {
+    return held.controller_epoch != controller_epoch ||
+           held.registration != registration_of(broker);
+}
+
+std::map<RecreatedReplicas::Key, sim::EventId> RecreatedReplicas::stray_leaders() const {
+    std::map<Key, sim::EventId> leaders;
+    for (const auto& [key, held] : held_) {
+        const auto& [label, broker] = key;
+        if (!held.led_at || run_.processes().node(model::BrokerId(broker)).died_at > held.led_at)
+            continue;
+        const KafkaZnodes& znodes = run_.white_box().zookeeper()->znodes();
+        const auto topic = znodes.topics().find(std::string(topic_of(label)));
+        if (topic == znodes.topics().end() ||
+            !could_miss_removal(broker, held, znodes.controller_epoch()))
+            continue;
+        for (const auto& [index, partition] : topic->second.partitions) {
+            if (label.ends_with("-" + std::to_string(index)) &&
+                std::ranges::count(partition.replicas, broker) == 0)
+                leaders.emplace(key, *held.led_at);
+        }
+    }
+    return leaders;
+}
+
+bool RecreatedReplicas::has_served(std::int32_t broker, const std::string& client) const {
+    const auto process = run_.processes().node(model::BrokerId(broker)).process;
+    const auto host = run_.processes().find(client).host;
+    return process && host && served_.contains({*process, *host});
+}
+
 void RecreatedReplicas::note_deletion(const model::StopReplicaHandled& fact) {
     const auto& topics = run_.white_box().zookeeper()->znodes().topics();
     const auto topic = topics.find(fact.topic);
@@ -41,10 +75,7 @@ void RecreatedReplicas::note_refusal(const Key& key, std::int32_t controller_epo
     if (found != replicas_.end() && !found->second.refused_at) found->second.refused_at = event;
     const auto held = held_.find(key);
     if (held == held_.end() || !held->second.left_out_at) return;
-    // One controller repeats a request for as long as the broker keeps its registration. Without
-    // a change of either, the request to delete the log must therefore have arrived.
-    if (held->second.controller_epoch != controller_epoch ||
-        held->second.registration != registration_of(key.second))
+    if (could_miss_removal(key.second, held->second, controller_epoch))
         strays_.try_emplace(key, Replica{*held->second.left_out_at, event});
 }
 
@@ -53,7 +84,12 @@ void RecreatedReplicas::on_event(const Events& event) {
     const auto held_after = [&](const auto& fact) {
         return Held{fact.topic_id, fact.controller_epoch, registration_of(fact.broker)};
     };
-    if (const auto* sent = event.as<model::LeaderAndIsrSent>()) {
+    if (const auto* message = event.as<model::MessageSent>()) {
+        if (run_.healing().ended && event.emitter &&
+            message->side == model::MessageSide::kResponse &&
+            (message->api == "Produce" || message->api == "Fetch"))
+            served_.emplace(event.emitter->process, message->peer);
+    } else if (const auto* sent = event.as<model::LeaderAndIsrSent>()) {
         if (is_reassigned_during_deletion(*sent))
             reassigned_.emplace(sent->topic_id, sent->partition);
         // The broker may create the log, and die before it has handled the whole request.
@@ -70,6 +106,7 @@ void RecreatedReplicas::on_event(const Events& event) {
     } else if (handled.error == "NONE") {
         const Key key = key_of(handled);
         held_.insert_or_assign(key, held_after(handled));
+        if (handled.leader == handled.broker) held_.at(key).led_at = event.id;
         strays_.erase(key);
         if (reassigned_.contains({handled.topic_id, handled.partition})) {
             replicas_.try_emplace(key, Replica{event.id});

@@ -15,11 +15,12 @@ namespace assize::checkers {
 
 /// Tracks the replicas that outlive their topic because of a reassignment. The reassignment either
 /// created them during the deletion, or removed them earlier without reaching their brokers.
+/// Also tracks the removed replicas that still lead, and the clients that their brokers serve.
 /// Requires: The cluster uses ZooKeeper.
 class RecreatedReplicas {
 public:
-    using Events =
-        EventOf<model::LeaderAndIsrSent, model::LeaderAndIsrHandled, model::StopReplicaHandled>;
+    using Events = EventOf<model::LeaderAndIsrSent, model::LeaderAndIsrHandled,
+                           model::StopReplicaHandled, model::MessageSent>;
 
     /// Identifies a replica by its partition, such as "orders-0", and its broker.
     using Key = std::pair<std::string, std::int32_t>;
@@ -36,6 +37,12 @@ public:
     const std::map<Key, Replica>& all() const { return replicas_; }
     /// Returns the removed replicas whose logs made their brokers reject a new topic.
     const std::map<Key, Replica>& strays() const { return strays_; }
+    /// Returns the removed replicas that still lead because their brokers could miss the removal.
+    /// The value is the event at which the broker was last told to lead.
+    std::map<Key, sim::EventId> stray_leaders() const;
+    /// Returns true if the broker has answered a Produce or Fetch request of the client's host
+    /// since healing ended.
+    bool has_served(std::int32_t broker, const std::string& client) const;
 
 private:
     /// A replica of which a controller has told its broker, and which the broker has not deleted.
@@ -45,11 +52,15 @@ private:
         std::int64_t registration;
         /// The deletion of the topic, if the replica had left the assignment by then.
         std::optional<sim::EventId> left_out_at = std::nullopt;
+        /// The last state that the broker applied, if that state made the broker the leader.
+        std::optional<sim::EventId> led_at = std::nullopt;
     };
 
     bool is_reassigned_during_deletion(const model::LeaderAndIsrSent& fact) const;
     /// Returns the czxid of the broker's znode, or -1 if the broker is not registered.
     std::int64_t registration_of(std::int32_t broker) const;
+    bool could_miss_removal(std::int32_t broker, const Held& held,
+                            std::optional<std::int32_t> controller_epoch) const;
     void note_deletion(const model::StopReplicaHandled& fact);
     void note_refusal(const Key& key, std::int32_t controller_epoch, sim::EventId event);
 
@@ -60,6 +71,7 @@ private:
     std::map<Key, Replica> replicas_;
     std::map<Key, Held> held_;
     std::map<Key, Replica> strays_;
+    std::set<std::pair<sim::ProcessId, sim::HostId>> served_;
 };
 
 }  // namespace assize::checkers

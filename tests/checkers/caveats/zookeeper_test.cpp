@@ -242,6 +242,24 @@ TEST_F(CaveatsWithZooKeeper, a_removed_log_is_explained_only_if_its_broker_could
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-1"}), "");
 }
 
+TEST_F(CaveatsWithZooKeeper, a_removed_leader_explains_its_clients_until_they_get_metadata) {
+    const auto caveats = [&](const char* partition = "orders-0") {
+        return trial.caveats(Anomaly::kLateSend, {.partition = partition, .client = "producer-1"});
+    };
+    trial.tell("broker-1",
+               model::LeaderAndIsrHandled{1, 1, "orders", 0, "orders-id", 1, 0, 0, {1}, "NONE"});
+    znodes.decide(2, 1, {2, 3});
+    znodes.assign({2, 3});
+    trial.healed(true);
+    trial.respond("broker-1", "producer-1", "Produce");
+    EXPECT_EQ(caveats(), "");  // The controller must have reached the broker.
+    change_controller();
+    EXPECT_EQ(caveats(), "removed-replica-keeps-log");
+    EXPECT_EQ(caveats("orders-1"), "");
+    trial.respond("broker-2", "producer-1", "Metadata");
+    EXPECT_EQ(caveats(), "");
+}
+
 TEST_F(CaveatsWithZooKeeper, an_ensemble_without_a_majority_explains_that_nothing_recovers) {
     trial.crash("zookeeper-1");
     EXPECT_EQ(trial.caveats(Anomaly::kNoRecovery, {.node = "broker-1"}), "quorum-stays-down");

@@ -95,6 +95,15 @@ void TransactionChecker::on(const HighWatermarkMoved& fact, const sim::Event& ev
     std::int64_t& end = committed_ends_[name];
     if (end < 0) names_.emplace(std::string(trace_.name(*partition)), name);
     end = std::max(end, fact.to);
+    std::erase_if(uncommitted_, [&](const MarkerCopy& copy) {
+        if (copy.partition != *partition || fact.to <= copy.at) return false;
+        const std::string label(trace_.name(*partition));
+        if (shadows_.log_of(label, BrokerId(fact.broker)).epoch_at(copy.at) != copy.leader_epoch)
+            return false;
+        sim::EventId& committed = markers_[copy.producer_id][label].committed;
+        committed = std::max(committed, copy.event);
+        return true;
+    });
 }
 
 /// Notes that a broker's metadata contains a partition of a topic that was deleted and created
@@ -274,7 +283,9 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
         check_complete(known, *last, event);
 }
 
-/// Checks that each partition of the transaction has a committed marker.
+/// Checks that each partition of the transaction has a committed marker. A request that was retried
+/// or delayed appends the marker again, in any leader epoch and in any order. The coordinator needs
+/// only one response, so any copy that was appended after the decision is enough.
 void TransactionChecker::check_complete(const Known& known, const Step& decision,
                                         const sim::Event& event) {
     const auto markers = markers_.find(decision.producer_id);
@@ -287,7 +298,7 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
             if (found != markers->second.end()) marker = &found->second;
         }
         const bool is_written = marker && marker->event > decision.event;
-        if (is_written && marker->at < end) continue;
+        if (is_written && (marker->committed > decision.event || marker->at < end)) continue;
         violations_.add(
             Invariant::kMarkersFollowDecision,
             about_transaction(known.id, decision.producer_id, partition),
@@ -349,13 +360,9 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     if (topic != deleted_topics_.end() && topic->second.id != fact.topic_id)
         topic->second.partitions[label].marker_in_old = event.id;
     Marker& marker = markers_[fact.producer_id][label];
-    const bool has_marker = marker.event > last_change(fact.producer_id);
-    if (has_marker && *written_in_ < marker.leader_epoch) return;
-    // If the coordinator retries, the leader appends the marker again. Only one of these markers
-    // has to be committed, so keep the offset of the first marker.
-    const bool is_repeated = has_marker && *written_in_ == marker.leader_epoch;
-    const std::int64_t first = is_repeated ? std::min(marker.at, fact.base) : fact.base;
-    marker = {.at = first, .leader_epoch = *written_in_, .event = event.id};
+    uncommitted_.push_back({*partition, fact.producer_id, fact.base, *written_in_, event.id});
+    if (marker.event > last_change(fact.producer_id) && *written_in_ < marker.leader_epoch) return;
+    marker = {fact.base, *written_in_, event.id, marker.committed};
     // A marker without a coordinator epoch needs no decision by a coordinator. An administrator can
     // write such a marker to abort a hanging transaction.
     if (fact.coordinator_epoch < 0) return;

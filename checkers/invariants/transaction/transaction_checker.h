@@ -119,6 +119,16 @@ private:
         std::int64_t at = 0;
         std::int32_t leader_epoch = -1;
         sim::EventId event{0};
+        /// The append of the latest copy that was committed. It may be an earlier copy.
+        sim::EventId committed{0};
+    };
+    /// One append of a marker by a leader.
+    struct MarkerCopy {
+        sim::NameId partition;
+        std::int64_t producer_id;
+        std::int64_t at;
+        std::int32_t leader_epoch;
+        sim::EventId event;
     };
     /// A partition of a topic that reuses the name of a deleted topic.
     struct NewPartition {
@@ -158,9 +168,11 @@ private:
     std::map<std::int64_t, std::string> ids_;                  // By producer id.
     std::map<std::int64_t, std::vector<Decision>> decisions_;  // By producer id, oldest first.
     /// The last marker of each producer id in each partition. Only the latest leader's marker is
-    /// kept, because a marker from a replaced leader is truncated later. If the latest leader wrote
-    /// the marker several times, `at` is the offset of the first copy.
+    /// kept, because a marker from a replaced leader is truncated later.
     std::map<std::int64_t, std::map<std::string, Marker, std::less<>>> markers_;
+    /// The copies that are not committed yet. A copy is committed when the high watermark passes it
+    /// in the log of a leader that has the copy.
+    std::vector<MarkerCopy> uncommitted_;
     /// The leader epoch of the last control batch that was appended, or std::nullopt if that batch
     /// was appended by a follower.
     std::optional<std::int32_t> written_in_;

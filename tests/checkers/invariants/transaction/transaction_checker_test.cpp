@@ -213,6 +213,36 @@ TEST_F(RepeatedMarker, does_not_complete_a_transaction_while_neither_is_committe
     EXPECT_EQ(violated(), "markers_follow_decision");
 }
 
+/// The marker is at offset 1, and a late request appends it again in the next leader epoch.
+class MarkerInTwoEpochs : public TransactionCheckerTest {
+protected:
+    std::string complete(bool is_truncated) {
+        begin();
+        state({"Empty", "Ongoing", 0});
+        append(0);
+        state({"Ongoing", "PrepareCommit", 1});
+        write_marker(true, 1);
+        leader_epoch = 1;
+        if (is_truncated) {
+            truncate_to(1);
+            append(0);
+        } else {
+            told.high_watermark(1, 1, 2);
+        }
+        write_marker(true, 1);
+        state({"PrepareCommit", "CompleteCommit", 1, ""});
+        return violated();
+    }
+};
+
+TEST_F(MarkerInTwoEpochs, completes_a_transaction_when_the_first_one_is_committed) {
+    EXPECT_EQ(complete(false), "");
+}
+
+TEST_F(MarkerInTwoEpochs, does_not_complete_a_transaction_if_the_first_one_was_truncated) {
+    EXPECT_NE(complete(true).find("markers_follow_decision"), std::string::npos);
+}
+
 /// The topic "orders" was deleted, and has the id Told::kTopicId now.
 class MarkerInNewTopic : public TransactionCheckerTest {
 protected:

@@ -72,9 +72,16 @@ protected:
         told.high_watermark(1, end_ - records, end_);
     }
     void append_marker(bool commit, std::int64_t epoch, std::int32_t coordinator_epoch = 0) {
+        write_marker(commit, epoch, coordinator_epoch);
+        told.high_watermark(1, end_ - 1, end_);
+    }
+    void write_marker(bool commit, std::int64_t epoch, std::int32_t coordinator_epoch = 0) {
         batch(epoch, true, true);
         marker({.broker = 1, .base = end_ - 1}, commit, epoch, coordinator_epoch);
-        told.high_watermark(1, end_ - 1, end_);
+    }
+    void truncate_to(std::int64_t offset) {
+        told.truncate(1, {.from = end_, .to = offset});
+        end_ = offset;
     }
     /// Broker 2 led in epoch 0, and does not know yet that broker 1 leads in epoch 1.
     void append_at_replaced_leader(std::int64_t base, std::int64_t epoch, bool control) {

@@ -47,9 +47,7 @@ void for_each_waiting_batch(const state::Ledger& ledger, const InventedError& an
     const std::uint32_t producer = ledger.sends().find_producer(answer.client);
     for (const state::SentBatch& batch : ledger.sends().batches()) {
         if (batch.first_sent > answer.invented) return;
-        // The entry for the checksum of a renumbered batch has no events, so it never ends. The
-        // batch's first entry has the same sends, and the events of all attempts.
-        if (batch.producer != producer || batch.first_sent == state::kNoEvent) continue;
+        if (batch.producer != producer) continue;
         const bool has_ended = batch.ended != state::kNoEvent && batch.ended < answer.received;
         if (!has_ended && ledger.partition_name(batch.partition) == answer.partition) visit(batch);
     }
@@ -104,14 +102,13 @@ void add_renumbered_batches(Observation& seen, const InventedError& answer) {
     if (!names_in(kRenumberingErrors).contains(answer.error)) return;
     const state::Sends& sends = seen.ledger().sends();
     const auto was_waiting = [&](const state::SentBatch* batch) {
-        return batch && batch->first_sent != state::kNoEvent &&
-               batch->first_sent < answer.received &&
+        return batch && batch->first_sent < answer.received &&
                sends.producer_name(batch->producer) == answer.client &&
                seen.ledger().partition_name(batch->partition) == answer.partition;
     };
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         if (each.first.sent == state::kNoNumber || each.again.written < answer.received) continue;
-        // These are different batches if the producer has split or renumbered the original one.
+        // These are different batches if the producer has split the original one.
         if (was_waiting(&sends.batches()[each.first.sent]) ||
             was_waiting(sends.batch_of(each.duplicate.send)))
             seen.add(each.duplicate, cause_in(answer, "so the producer changed to a new epoch"));

@@ -44,20 +44,6 @@ public:
     }
 
 private:
-    /// Returns the entry in Sends::batches() that the sends of a written batch refer to. A retry in
-    /// a new producer epoch has another checksum, and therefore an entry of its own.
-    std::uint32_t entry_of_sends(const state::WrittenBatch& batch) const {
-        if (batch.sent == state::kNoNumber) return batch.sent;
-        const state::Sends& sends = run_.ledger().sends();
-        const state::SentBatch& own = sends.batches()[batch.sent];
-        std::uint32_t entry = batch.sent;
-        sends.for_each_send_in(own, [&](std::uint32_t index, std::uint32_t number) {
-            if (index == 0) entry = sends.at({own.producer, number}).batch;
-        });
-        // The sends of a batch that was split refer to its parts, which are other batches.
-        return sends.batches()[entry].first_run == own.first_run ? entry : batch.sent;
-    }
-
     /// Returns true if the replica has the batch. A copy also counts if a retry wrote it at the
     /// same offset in a later leader epoch.
     bool holds(const state::Logs::Replica& replica, const state::WrittenBatch& batch) const {
@@ -67,7 +53,7 @@ private:
         const state::WrittenBatch& there = logs_.written()[*found];
         if (there.base != batch.base) return false;
         return there.leader_epoch == batch.leader_epoch ||
-               (batch.sent != state::kNoNumber && entry_of_sends(there) == entry_of_sends(batch));
+               (batch.sent != state::kNoNumber && there.sent == batch.sent);
     }
 
     bool is_missing(const state::Logs::Partition& log, const state::WrittenBatch& batch) const {
@@ -80,7 +66,7 @@ private:
 
     void add(const state::Logs::Partition& log, std::uint32_t written) {
         const state::WrittenBatch& batch = logs_.written()[written];
-        const std::uint32_t entry = entry_of_sends(batch);
+        const std::uint32_t entry = batch.sent;
         if (entry == state::kNoNumber) return;
         // If a retry wrote the batch at the same offset again, we report only the copy from the
         // latest epoch.

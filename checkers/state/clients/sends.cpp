@@ -95,15 +95,8 @@ void Sends::on(const model::ProducerBatchSent& fact, const sim::Event& event) {
     batch.producer_epoch = fact.producer_epoch.value_or(-1);
     batch.base_sequence = fact.base_sequence.value_or(-1);
     if (by_crc_.find(batches_, batch.partition, fact.crc) != kNoNumber) return;
-    // The producer has bumped its epoch, so the same records now have a different checksum. Add a
-    // second entry for the new checksum. The sends still refer to the first entry.
-    batches_.push_back(SentBatch{.producer = batch.producer,
-                                 .partition = batch.partition,
-                                 .crc = fact.crc,
-                                 .records = batch.records,
-                                 .first_run = batch.first_run,
-                                 .run_count = batch.run_count});
-    by_crc_.add(batches_);
+    // The producer has bumped its epoch, so the same records now have a different checksum.
+    renumbered_[{batch.partition, fact.crc}] = known;
 }
 
 SentBatch& Sends::new_batch(const model::ProducerBatchSent& fact, const sim::Event& event,
@@ -177,8 +170,14 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
         if (batches_[i].records != records) continue;
         if (best == kNoNumber || batches_[i].appends < batches_[best].appends) best = i;
     }
-    if (best == kNoNumber) return kNoNumber;
-    CHECKER_ASSERT(batches_[best].crc == crc, "the index finds batches by their checksum");
+    CHECKER_ASSERT(best == kNoNumber || batches_[best].crc == crc,
+                   "the index finds batches by their checksum");
+    if (best == kNoNumber) {
+        const auto found = renumbered_.find({partitions_.first_of(partition), crc});
+        if (found == renumbered_.end() || batches_[found->second].records != records)
+            return kNoNumber;
+        best = found->second;
+    }
     batches_[best].appends += 1;
     auto& sends = producers_[batches_[best].producer].sends;
     if (batches_[best].run_count > 0) {

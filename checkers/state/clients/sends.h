@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "checkers/core/checker_assert.h"
@@ -71,6 +72,7 @@ public:
     /// Returns the sends with a null value, and the times at which they began.
     const std::map<SendRef, sim::Instant>& tombstones() const { return tombstones_; }
 
+    /// Returns one entry for each batch, even if it was sent in several producer epochs.
     const std::vector<SentBatch>& batches() const { return batches_; }
     /// Returns null for a record that was never sent.
     const SentBatch* batch_of(SendRef send) const {
@@ -136,7 +138,9 @@ private:
     std::vector<Append> appends_;
     std::vector<OutOfOrder> out_of_order_;
     std::map<SendRef, sim::Instant> tombstones_;
-    CrcIndex by_crc_;
+    CrcIndex by_crc_;  // By the checksum of the first attempt.
+    /// The batches that were resent in a new producer epoch, by partition and new checksum.
+    std::map<std::pair<std::uint32_t, std::uint32_t>, std::uint32_t> renumbered_;
 };
 
 }  // namespace assize::checkers::state

@@ -301,6 +301,19 @@ TEST(Ledger, a_producer_that_restarts_numbers_its_batches_anew) {
     EXPECT_EQ(script.ledger().sends().batches().size(), 2u);
 }
 
+TEST(Ledger, a_batch_keeps_its_entry_in_a_new_producer_epoch) {
+    Script script(Script::idempotent());
+    script.identity(7, 0);
+    script.send(0);
+    script.batch(1, {0});
+    script.identity(7, 1);
+    script.again(1);
+    script.write(1, 0);
+    ASSERT_EQ(script.ledger().sends().batches().size(), 1u);
+    EXPECT_EQ(script.ledger().sends().batches()[0].appends, 1u);
+    EXPECT_EQ(script.ledger().logs().written().at(0).sent, 0u);
+}
+
 TEST(Ledger, the_logs_of_the_cluster_itself_are_not_in_the_ledger) {
     Script script;
     script.whole(0, 0);

@@ -29,22 +29,9 @@ bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refu
 }
 
 void observe_more_than_five_batches(Observation& seen) {
-    const std::string text =
-        "the log had five later batches from the producer, so the leader rejected the retry of an "
-        "earlier batch";
-    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
-        for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
-            if (is_out_of_window(seen.ledger(), refusal))
-                add_epoch_bump(seen, each, {refusal.event, text});
-        }
-    }
-    if (!seen.wants({Anomaly::kLateSend})) return;
-    std::set<std::uint32_t> explained;
-    for (const state::OutOfOrder& each : seen.ledger().sends().out_of_order()) {
-        if (explained.contains(each.batch) || !is_out_of_window(seen.ledger(), each)) continue;
-        explained.insert(each.batch);
-        add_expired_batch(seen, seen.ledger().sends().batches()[each.batch], {each.event, text});
-    }
+    add_rejected_retries(seen, is_out_of_window,
+                         "the log had five later batches from the producer, so the leader rejected "
+                         "the retry of an earlier batch");
 }
 
 }  // namespace

@@ -5,7 +5,26 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns true if the broker rejected the retry of a written batch that it had never copied,
+/// because its log had started again at a higher offset. The broker then knows only the producer's
+/// later batches. Source: UnifiedLog.truncateFullyAndStartAt.
+bool was_skipped(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
+    const state::Logs& logs = ledger.logs();
+    for (const state::WrittenBatch& batch : logs.written()) {
+        if (batch.sent != refusal.batch) continue;
+        for (const state::Logs::Restart& restart : logs.at(batch.partition).restarts) {
+            if (restart.broker == refusal.broker && batch.base < restart.at &&
+                batch.written < restart.event && restart.event < refusal.event)
+                return true;
+        }
+    }
+    return false;
+}
+
 void observe_producer_state_deleted(Observation& seen) {
+    add_rejected_retries(seen, was_skipped,
+                         "a batch was deleted before the leader copied the log. The leader knew "
+                         "only later batches, and rejected the retry of that batch");
     add_overtaking(seen, NoState::kDeleted,
                    "the log had deleted the batches of the producer, and accepted a later batch "
                    "before an earlier one");
@@ -28,7 +47,8 @@ const Caveat kProducerStateDeleted{
              .evidence = Evidence::kDocumented,
              .summary = "A producer's records are deleted, so a replica that starts at the new log "
                         "start offset does not know the producer. That replica accepts any "
-                        "sequence number, so records are duplicated or reordered",
+                        "sequence number, or rejects the retry of a deleted batch, so records are "
+                        "duplicated or reordered",
              .reference = "producer.id.expiration.ms; ProducerStateManager.truncateFullyAndStartAt",
              .versions = "trunk of October 2024",
              .workaround = "do not delete records that are younger than delivery.timeout.ms",

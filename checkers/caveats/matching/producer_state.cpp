@@ -203,6 +203,22 @@ void add_expired_batch(Observation& seen, const state::SentBatch& refused, const
              cause, until);
 }
 
+void add_rejected_retries(Observation& seen, RefusalTest has_cause, const std::string& text) {
+    const Ledger& ledger = seen.ledger();
+    for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
+        for (const state::OutOfOrder& refusal : refusals_of(ledger, each)) {
+            if (has_cause(ledger, refusal)) add_epoch_bump(seen, each, {refusal.event, text});
+        }
+    }
+    if (!seen.wants({Anomaly::kLateSend})) return;
+    std::set<std::uint32_t> explained;
+    for (const state::OutOfOrder& each : ledger.sends().out_of_order()) {
+        if (explained.contains(each.batch) || !has_cause(ledger, each)) continue;
+        explained.insert(each.batch);
+        add_expired_batch(seen, ledger.sends().batches()[each.batch], {each.event, text});
+    }
+}
+
 void add_overtaking(Observation& seen, NoState reason, const std::string& text) {
     const Ledger& ledger = seen.ledger();
     std::set<std::uint32_t> explained;

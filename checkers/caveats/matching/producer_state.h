@@ -56,6 +56,11 @@ bool is_id_shared(const state::Ledger& ledger, std::int64_t producer_id);
 /// Source: TransactionManager.canRetry.
 void add_expired_batch(Observation& seen, const state::SentBatch& refused, const Cause& cause);
 
+using RefusalTest = bool (*)(const state::Ledger&, const state::OutOfOrder&);
+/// Explains the effects of the rejections for which `has_cause` is true. The producer resends all
+/// its unacknowledged batches in a new epoch, or it retries until the rejected batch expires.
+void add_rejected_retries(Observation& seen, RefusalTest has_cause, const std::string& text);
+
 /// The reason why a log had no state for a producer, and therefore accepted any sequence number.
 enum class NoState : std::uint8_t {
     kFirstBatch,  // The log never had a batch from the producer.

@@ -148,6 +148,7 @@ void Logs::on(const model::LogTruncationFlushed& fact, Partition& partition, con
 void Logs::on(const model::LogRestarted& fact, Partition& partition, const sim::Event& event) {
     Replica& replica = partition.replicas[fact.broker];
     cut(replica, 0, event.id);
+    partition.restarts.push_back({fact.broker, fact.at, event.id});
     replica = Replica{.log_start = fact.at, .created = event.id};
     inherit_removed(partition, replica, fact.at);
 }

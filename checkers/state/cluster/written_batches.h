@@ -49,6 +49,12 @@ public:
         std::int32_t broker;
         sim::EventId event;
     };
+    /// A follower dropped its log and its producer state, and continued at the offset `at`.
+    struct Restart {
+        std::int32_t broker;
+        std::int64_t at;
+        sim::EventId event;
+    };
     /// Records that a follower replicated the offsets [begin, end) after some replica had compacted
     /// them.
     struct LateCopy {
@@ -93,6 +99,7 @@ public:
         std::vector<Expiry> expired = {};
         /// The restarts and truncations. Both make a replica rebuild its producer state.
         std::vector<Load> loads = {};
+        std::vector<Restart> restarts = {};
         std::uint64_t truncations = 0;
         std::int64_t cleaned_end = 0;  // Some replica has compacted its log up to this offset.
         /// Each value that `cleaned_end` had, and the event that set it.

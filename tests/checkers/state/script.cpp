@@ -247,6 +247,13 @@ sim::EventId Script::create_log(std::int32_t broker) {
     return tell_log(broker, log_of(broker).created());
 }
 
+sim::EventId Script::restart_log(std::int32_t broker, std::int64_t at) {
+    return tell_log(
+        broker,
+        model::LogRestarted{
+            .broker = broker, .topic_id = log_of(broker).created().topic_id, .from = 0, .at = at});
+}
+
 sim::EventId Script::load(std::int32_t broker, std::int64_t end) {
     return tell_log(broker, log_of(broker).loaded({.log_end = end}));
 }

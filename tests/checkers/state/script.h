@@ -94,6 +94,8 @@ public:
     sim::EventId high_watermark(std::int32_t broker, std::int64_t to);
     sim::EventId truncate(std::int32_t broker, std::int64_t from, std::int64_t to);
     sim::EventId create_log(std::int32_t broker);
+    /// The empty log continues at that offset.
+    sim::EventId restart_log(std::int32_t broker, std::int64_t at);
     sim::EventId load(std::int32_t broker, std::int64_t end);
     sim::EventId delete_below(std::int64_t offset,
                               model::LogStartReason reason = model::LogStartReason::kRetention);

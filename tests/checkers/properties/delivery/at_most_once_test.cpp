@@ -172,6 +172,25 @@ TEST(AtMostOnce, a_log_may_take_any_sequence_number_only_after_a_deletion) {
     EXPECT_EQ(status_after(true, 1), "violated*") << "no batch was overtaken";
 }
 
+/// Sends 0 and 1 are written and not answered. Send 0 is deleted, the leader copies the rest of the
+/// log, and send 1 is written again in the next epoch.
+std::string status_after_copy(bool is_deleted_batch_rejected) {
+    Script script(Script::idempotent());
+    write_two_batches(script);
+    script.delete_below(1);
+    script.create_log(1);
+    script.restart_log(1, 1);
+    script.copy(1, 2, 1);
+    if (is_deleted_batch_rejected) script.again(1, "OUT_OF_ORDER_SEQUENCE_NUMBER");
+    write_the_second_in_the_next_epoch(script);
+    return script.status(Property::kAtMostOnce);
+}
+
+TEST(AtMostOnce, a_leader_may_reject_only_the_retry_of_a_batch_that_it_never_copied) {
+    EXPECT_EQ(status_after_copy(true), "violated producer-state-deleted");
+    EXPECT_EQ(status_after_copy(false), "violated*");
+}
+
 TEST(AtMostOnce, a_log_that_was_loaded_knows_only_the_last_batch_of_a_producer) {
     Script script(Script::idempotent());
     write_around_a_load(script, false);

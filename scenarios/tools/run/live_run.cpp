@@ -11,6 +11,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <iterator>
 #include <memory>
 #include <utility>
 #include <vector>
@@ -179,6 +180,14 @@ PrivateFolder folder_for_nodes(const LiveOptions& options) {
     return std::make_shared<std::filesystem::path>(options.nodes_folder);
 }
 
+/// Returns the files that must be removed if the program ends in the middle of the run.
+std::vector<std::string> leftovers_of(const reports::EventLog::Origin& origin) {
+    std::vector<std::string> files;
+    if (!origin.file.empty()) files.push_back(origin.file.string() + ".part");
+    if (origin.owner) files.push_back(origin.file.parent_path().string());
+    return files;
+}
+
 bool is_long(const reports::RunOutline& outline, const Limits& limits) {
     constexpr std::int64_t kEventsMost = 300'000;
     // The estimated memory for one event, both in the log and while the reports are generated.
@@ -236,9 +245,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         return InterruptGuard::is_interrupt_requested();
     };
 
-    std::vector<std::string> half_written;
-    if (!origin->file.empty()) half_written.push_back(run_options.trace_file + ".part");
-    if (origin->owner) half_written.push_back(origin->file.parent_path().string());
+    const std::vector<std::string> half_written = leftovers_of(*origin);
     const InterruptGuard interrupt_guard;
     const CrashGuard crash_guard(
         fmt::format("assize: the simulation crashed with seed {}\nReproduce:  {}\n",
@@ -250,9 +257,8 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
     };
     run_options.on_last_event = [&] { limit_guard.stop_timer(); };
     live_run.result = run(plan, run_options);
-    for (const std::string& note : of_files.notes) live_run.result.notes.push_back(note);
-    for (const std::string& error : of_files.file_errors)
-        live_run.result.file_errors.push_back(error);
+    std::ranges::move(of_files.notes, std::back_inserter(live_run.result.notes));
+    std::ranges::move(of_files.file_errors, std::back_inserter(live_run.result.file_errors));
 
     const auto limit = live_run.result.livelock ? live_run.result.livelock : limit_guard.reached();
     if (limit && (live_run.result.stopped_early || options.ends_itself)) {

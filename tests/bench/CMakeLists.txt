@@ -11,6 +11,7 @@ assize_program(
   fiber_ring.cpp
   group_world.cpp
   io_worlds.cpp
+  kafka_report.cpp
   kernel_bench.cpp
   kernel_report.cpp
   main.cpp

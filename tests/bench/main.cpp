@@ -26,7 +26,7 @@ constexpr Benchmark kBenchmarks[]{
     {"kernel", measure_kernel, print_kernel},       {"cluster", measure_cluster, print_cluster},
     {"checkers", measure_checkers, print_checkers}, {"timeline", measure_timeline, print_timeline},
     {"serve", measure_serve, print_serve},          {"audit", measure_audit, print_audit},
-    {"proxy", measure_proxy, print_proxy},
+    {"proxy", measure_proxy, print_proxy},          {"kafka", measure_kafka, print_kafka},
 };
 
 }  // namespace
@@ -42,9 +42,9 @@ int main(int argc, char** argv) {
     const auto* const benchmark = std::ranges::find(
         kBenchmarks, arguments.empty() ? std::string_view() : arguments[0], &Benchmark::name);
     if (benchmark == std::end(kBenchmarks)) {
-        fmt::print(
-            stderr,
-            "usage: assize-bench kernel|cluster|checkers|timeline|serve|audit|proxy [--json]\n");
+        fmt::print(stderr,
+                   "usage: assize-bench kernel|cluster|checkers|timeline|serve|audit|proxy|kafka "
+                   "[--json]\n");
         return 64;
     }
     const std::optional<Figures> figures = benchmark->measure();

@@ -32,6 +32,9 @@ void print_audit(const Figures& figures);
 std::optional<Figures> measure_proxy();
 void print_proxy(const Figures& figures);
 
+std::optional<Figures> measure_kafka();
+void print_kafka(const Figures& figures);
+
 /// Returns the path of `assize`: beside this program in a build tree, and in bin/ after an
 /// installation.
 std::string assize_program();

@@ -7,7 +7,7 @@ void add_bench(Command& command) {
     auto& options = command.define("bench", run_bench, "Measure the speed of Assize itself");
     command.option("benchmark", "TEXT", options.benchmark,
                    "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit, "
-                   "scale or proxy (default: kernel)");
+                   "scale, proxy or kafka (default: kernel)");
     command.option("--out", "FILE", options.out, "Write to FILE instead of standard output");
     std::string group = "Options of hunt and scale";
     const auto pass_on = [&](const std::string& name, const char* type, const char* meaning) {

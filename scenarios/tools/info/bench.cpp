@@ -18,7 +18,7 @@ namespace {
 namespace fs = std::filesystem;
 
 const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline", "hunt",
-                                           "serve",  "audit",   "scale",    "proxy"};
+                                           "serve",  "audit",   "scale",    "proxy",    "kafka"};
 
 // Finds a separate benchmark program. In a build tree it is next to this program, and in an
 // installation it is in libexec/assize.

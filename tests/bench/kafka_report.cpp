@@ -1,0 +1,74 @@
+// The CPU time of a run on real Kafka, in virtual time and in real time.
+
+#include <fmt/format.h>
+
+#include "scenarios/os/private_folder.h"
+#include "scenarios/os/subprocess.h"
+#include "tests/bench/reports.h"
+
+namespace assize::bench {
+
+namespace {
+
+constexpr int kPairsOfKafkaRuns = 3;
+constexpr const char* kClocksOfKafka[] = {"virtual", "real"};
+
+/// Returns the verdict, or null if the run did not pass.
+Figures run_leader_crash(std::string_view clock, int seed) {
+    const auto folder = scenarios::make_private_folder().value();
+    std::vector<std::string> command{
+        assize_program(),
+        "run",
+        "leader_crash",
+        "--json",
+        "--progress=none",
+        "--on=kafka:4.4.0",
+        fmt::format("--seed={}", seed),
+        "--out=" + folder->string(),
+        R"(--set=cluster={brokers=3,roles="combined",timeouts="short"})"};
+    if (clock == "real") command.emplace_back("--real-time");
+    const auto run = scenarios::run_and_capture(command);
+    return run && run->exit_status == 0 ? Figures::parse(run->standard_output) : Figures();
+}
+
+}  // namespace
+
+std::optional<Figures> measure_kafka() {
+    Figures figures;
+    for (int seed = 1; seed <= kPairsOfKafkaRuns; ++seed) {
+        for (const char* clock : kClocksOfKafka) {
+            const Figures verdict = run_leader_crash(clock, seed);
+            if (verdict.is_null() || verdict["clock"] != clock) {
+                fmt::print(stderr, "Kafka was not measured: no run passed in {} time\n", clock);
+                return std::nullopt;
+            }
+            Figures& means = figures[clock];
+            const auto add = [&](const char* key, const Figures& ns) {
+                const double before = means.contains(key) ? means[key].get<double>() : 0;
+                means[key] = before + ns.get<double>() / 1e9 / kPairsOfKafkaRuns;
+            };
+            add("nodes_cpu_s", verdict["target"]["nodes_cpu_ns"]);
+            add("assize_cpu_s", verdict["target"]["assize_cpu_ns"]);
+            add("wall_s", verdict["stats"]["wall_ns"]);
+        }
+    }
+    for (Figures& means : figures) {
+        means["runs_per_cpu_hour"] =
+            3600 / (means["nodes_cpu_s"].get<double>() + means["assize_cpu_s"].get<double>());
+    }
+    return figures;
+}
+
+void print_kafka(const Figures& figures) {
+    fmt::print("leader_crash on three combined nodes of Kafka 4.4.0, means of {} runs\n",
+               kPairsOfKafkaRuns);
+    fmt::print("{:<9}{:>13}{:>14}{:>8}{:>19}\n", "clock", "nodes CPU s", "Assize CPU s", "wall s",
+               "runs per CPU hour");
+    for (const char* clock : kClocksOfKafka) {
+        const auto of = [&](const char* key) { return figures[clock][key].get<double>(); };
+        fmt::print("{:<9}{:>13.1f}{:>14.1f}{:>8.1f}{:>19.0f}\n", clock, of("nodes_cpu_s"),
+                   of("assize_cpu_s"), of("wall_s"), of("runs_per_cpu_hour"));
+    }
+}
+
+}  // namespace assize::bench

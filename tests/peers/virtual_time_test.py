@@ -1,0 +1,96 @@
+"""Runs on real JVMs in virtual time. The first argument is the program."""
+
+import gzip
+import json
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+PLAN = """
+[cluster]
+brokers = 1
+roles = "combined"
+timeouts = "short"
+[cluster.disk]
+nothing_survives = 100
+[[topic]]
+name = "orders"
+replication_factor = 1
+[[producer]]
+topic = "orders"
+rate = 10
+[phases]
+warm_up = "500ms"
+faults = "4s"
+"""
+POWER_LOSS = """
+[[fault]]
+at = "0s"
+power_loss = "broker-1"
+for = "500ms"
+"""
+
+
+class VirtualTimeTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def assize(self, *arguments) -> subprocess.CompletedProcess:
+        return subprocess.run([PROGRAM, "--progress=none", *arguments], capture_output=True,
+                              text=True, check=False, cwd=self.folder)
+
+    def verdict(self, faults: str, *options: str) -> dict:
+        (self.folder / "small.toml").write_text(PLAN + faults)
+        run = self.assize("run", "small.toml", "--on", "kafka:4.4.0", "--json", *options)
+        self.assertTrue(run.stdout, run.stderr)
+        verdict = json.loads(run.stdout)
+        self.assertEqual(verdict["clock"], "virtual", run.stderr)
+        return verdict
+
+    def test_a_power_loss_loses_records_unless_each_is_flushed(self):
+        self.assertGreater(self.verdict(POWER_LOSS)["account"]["lost"], 0)
+        flushed = self.verdict(POWER_LOSS, "--set", 'topic.0.config."flush.messages"=1')
+        self.assertGreater(flushed["account"]["acknowledged"], 0)
+        self.assertEqual(flushed["account"]["lost"], 0)
+
+    def test_the_seed_determines_the_run_and_a_difference_is_named(self):
+        first = self.verdict(POWER_LOSS, "--check-determinism")
+        self.assertTrue(first["determinism_checked"])
+        self.assertNotEqual(first["trace_hash"], self.verdict(POWER_LOSS, "--seed=2")["trace_hash"])
+
+        folder = self.folder / first["folder"]
+        calls = gzip.decompress((folder / "nodes/calls.gz").read_bytes()).split(b"\n")
+        calls[99] = b"0 broker-1/2 other 0x0"
+        (folder / "nodes/calls.gz").write_bytes(gzip.compress(b"\n".join(calls)))
+        saved = (folder / "verdict.json").read_text()
+        (folder / "verdict.json").write_text(saved.replace(first["trace_hash"], "0" * 16))
+        replay = self.assize("replay", folder)
+        self.assertEqual(replay.returncode, 3)
+        self.assertIn("system call 100 is `0 broker-1/2 other 0x0` in the first", replay.stderr)
+
+    def test_a_full_disk_stops_the_broker_and_its_error_is_an_event(self):
+        verdict = self.verdict('[[fault]]\nat = "0s"\ndisk_full = "broker-1"\nfor = "2s"\n')
+        self.assertIn("No space left on device", self.assize("log", verdict["folder"]).stdout)
+        self.assertEqual(verdict["account"]["lost"], 0)
+
+    def test_the_broker_reads_the_clock_of_its_host(self):
+        verdict = self.verdict(
+            '[[fault]]\nat = "0s"\nclock_jump = { target = "broker-1", by = "-2h" }\n')
+        log = (self.folder / verdict["folder"] / "nodes/broker-1.log").read_text()
+        self.assertIn("[2026-01-01 00:00:", log)
+        self.assertIn("[2025-12-31 22:00:", log)
+
+    def test_a_failure_is_shrunk_on_kafka(self):
+        pause = '[[fault]]\nat = "3s"\npause = "broker-1"\nfor = "100ms"\n'
+        folder = self.verdict(POWER_LOSS + pause)["folder"]
+        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--seconds=60",
+                                        "--json").stdout)
+        self.assertEqual(shrunk["faults"], [2, 1])
+        self.assertIn('on = "kafka:4.4.0"', (self.folder / shrunk["plan"]).read_text())
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -81,7 +81,7 @@ class RealClusterTest(unittest.TestCase):
 
     def test_determinism_cannot_be_checked_in_real_time(self):
         run = self.start("", "--check-determinism")
-        self.assertIn("needs virtual time", run.communicate()[1])
+        self.assertIn("excludes --real-time", run.communicate()[1])
         self.assertEqual(run.returncode, 64)
 
     def test_no_fault_hits_the_polling(self):

@@ -97,6 +97,7 @@ std::optional<SentRecord> ProducerBatch::try_append(const ProducerRecord& record
 
 const wire::Bytes& ProducerBatch::close() {
     if (!bytes_) bytes_ = wire::Bytes(builder_.build());
+    was_renumbered_ = false;
     return *bytes_;
 }
 

@@ -146,6 +146,8 @@ public:
     void set_stamp(const wire::ProducerStamp& stamp);
     /// Replaces the stamp of a batch for its next attempts.
     void renumber(const wire::ProducerStamp& stamp);
+    /// Returns true if the stamp was replaced since close() encoded the batch for its last attempt.
+    /// Source: ProducerBatch.sequenceHasBeenReset.
     bool was_renumbered() const { return was_renumbered_; }
 
     // --- Attempts to send it.

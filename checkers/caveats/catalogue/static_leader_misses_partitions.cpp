@@ -1,19 +1,39 @@
+#include <set>
+
 #include "checkers/caveats/catalogue.h"
+#include "checkers/core/witness.h"
 
 namespace assize::checkers {
 
 namespace {
 
+/// Only the leader of a classic group compares the assignment with the metadata. A static leader
+/// that returns takes its present metadata for that of the assignment, so it never notices a
+/// partition that is missing at this time. The reason why the partition is missing does not matter:
+/// it may be new, or the leader may have had old metadata or no access to the topic.
 void observe_static_leader_misses_partitions(Observation& seen) {
     for (const std::string& group : seen.groups()) {
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
-        if (!state.has_skipped_assignment) continue;
+        if (!state.is_classic || !state.is_stable) continue;
+        // We do not know the subscriptions of real clients, but their assignment shows them.
+        std::set<std::string> topics;
+        for (const std::string& each : state.assigned) topics.emplace(topic_of(each));
+        bool awaits_second_round = false;  // See static-member-skips-second-round.
+        for (const ConsumerSetup& each : seen.setup().consumers) {
+            if (!each.membership || each.membership->group != group) continue;
+            topics.insert(each.topics.begin(), each.topics.end());
+            if (each.membership->is_cooperative) awaits_second_round = state.has_skipped_round;
+        }
+        if (awaits_second_round) continue;
         const Cause cause = seen.after_healing(
             "a static member returned without a rebalance. That member leads its group, but does "
-            "not assign the partitions that were added while it was away (KIP-814)");
-        seen.add({Anomaly::kUnstableGroup}, {.group = group}, cause);
-        for (const std::string& partition : state.added)
+            "not assign the partitions that its last assignment lacks (KIP-814)");
+        for (const std::string& partition : state.present_at_return) {
+            const bool is_subscribed = topics.contains(std::string(topic_of(partition)));
+            if (!is_subscribed || state.assigned.contains(partition)) continue;
+            seen.add({Anomaly::kUnstableGroup}, {.group = group}, cause);
             seen.add({Anomaly::kConsumerBehind}, {.partition = partition, .group = group}, cause);
+        }
     }
 }
 
@@ -25,7 +45,8 @@ const Caveat kStaticLeaderMissesPartitions{
              .evidence = Evidence::kReproduced,
              .summary = "Partitions are added while the leader of a classic group restarts. That "
                         "leader is a static member, so it returns without a rebalance, and the new "
-                        "partitions are not assigned",
+                        "partitions are not assigned. In the model, the same happens to a topic "
+                        "that the leader could not see when it computed the assignment",
              .reference =
                  "ConsumerCoordinator.onLeaderElected; KIP-814 covers only partitions that are "
                  "added after the restart; reproduced with the Java consumer; we know of no report",

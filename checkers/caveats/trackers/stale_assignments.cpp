@@ -21,17 +21,17 @@ void StaleAssignments::on_event(const Events& event) {
                                    changed->generation == group.downgraded_in;
         if (group.is_assigning) group.assigning_until = event.at;
         group.is_assigning = changed->to == "Assigning";
-        // Treat the new partitions as handled only once the rebalance is past PreparingRebalance.
-        // If the coordinator fails earlier, the next coordinator does not know that a rebalance had
-        // started.
-        if (changed->to != "Stable" && changed->to != "PreparingRebalance") {
-            group.has_new_partitions = group.has_skipped_assignment = false;
+        group.is_stable = changed->to == "Stable";
+        // Treat the partitions as handled only once the rebalance is past PreparingRebalance. If
+        // the coordinator fails earlier, the next one does not know that a rebalance had started.
+        if (!group.is_stable && changed->to != "PreparingRebalance") {
+            group.present_at_return.clear();
+            group.is_returning = false;
         }
     } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
         if (removed->reason != model::MemberRemoval::kReplaced) return;
         Group& group = groups_[std::string(removed->group)];
-        group.has_skipped_assignment =
-            group.is_classic && (group.has_new_partitions || lacks_added_partition(group));
+        if (group.is_classic) group.present_at_return = partitions_;
         group.has_skipped_round = group.is_classic && group.assigned.size() < group.most_assigned;
         group.is_returning = group.is_classic;
     } else if (const auto* assigned = event.as<model::MemberAssigned>()) {
@@ -42,18 +42,19 @@ void StaleAssignments::on_event(const Events& event) {
         const auto is_deleted = [&](const std::string& each) {
             return topic_of(each) == deleted->topic;
         };
+        std::erase_if(partitions_, is_deleted);
         for (auto& [id, group] : groups_) {
-            std::erase_if(group.added, is_deleted);
+            std::erase_if(group.present_at_return, is_deleted);
             std::erase_if(group.never_assigned, is_deleted);
         }
     } else if (const auto* partition = event.as<model::PartitionChanged>()) {
-        const bool is_new = partition->partition_epoch == 0 && !partition->topic.starts_with("__");
-        if (!is_new) return;
+        if (partition->topic.starts_with("__")) return;
+        const std::string label = label_in(*partition);
+        partitions_.insert(label);
+        if (partition->partition_epoch != 0) return;
         for (auto& [id, group] : groups_) {
-            group.has_new_partitions = true;
-            group.added.insert(label_in(*partition));
-            group.never_assigned.insert(label_in(*partition));
-            if (group.is_returning) group.has_skipped_assignment = true;
+            group.never_assigned.insert(label);
+            if (group.is_returning) group.present_at_return.insert(label);
         }
     }
 }
@@ -75,18 +76,6 @@ void StaleAssignments::on(const model::MemberAssigned& fact) {
     }
     group.assigned.merge(names_in(fact.partitions));
     group.most_assigned = std::max(group.most_assigned, group.assigned.size());
-}
-
-/// Returns true if a partition that was added to a topic is missing from the group's assignment.
-/// This can happen because the group leader had old metadata, or because a later generation was
-/// lost.
-bool StaleAssignments::lacks_added_partition(const Group& group) {
-    return std::ranges::any_of(group.added, [&](const std::string& added) {
-        const bool has_topic = std::ranges::any_of(group.assigned, [&](const std::string& each) {
-            return topic_of(each) == topic_of(added);
-        });
-        return has_topic && !group.assigned.contains(added);
-    });
 }
 
 StaleAssignments::Group StaleAssignments::of(std::string_view group) const {

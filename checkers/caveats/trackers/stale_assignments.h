@@ -26,15 +26,12 @@ public:
         bool is_assigning = false;
         /// The last time at which `is_assigning` was still true.
         sim::Instant assigning_until = sim::Instant::origin();
-        /// True if partitions were added since the group's last rebalance.
-        bool has_new_partitions = false;
-        /// All partitions that were added. They may still be missing from a later assignment.
-        std::set<std::string, std::less<>> added = {};
-        /// The partitions in `added` that no member has been assigned yet.
+        bool is_stable = false;
+        /// The partitions that were added to the cluster and that no member has been assigned yet.
         std::set<std::string, std::less<>> never_assigned = {};
-        /// True if a static member rejoined without a rebalance after partitions were added
-        /// (KIP-814).
-        bool has_skipped_assignment = false;
+        /// The partitions that existed when a static member last returned without a rebalance
+        /// (KIP-814). Empty if no member has done so in the current generation.
+        std::set<std::string, std::less<>> present_at_return = {};
         /// True if a static member is rejoining and is waiting for the responses to its requests.
         bool is_returning = false;
         /// `assigned_in` is the latest generation that has an assignment, and `assigned` holds the
@@ -63,9 +60,9 @@ public:
 
 private:
     void on(const model::MemberAssigned& fact);
-    static bool lacks_added_partition(const Group& group);
 
     std::map<std::string, Group, std::less<>> groups_;
+    std::set<std::string, std::less<>> partitions_;  // Without those of internal topics.
 };
 
 }  // namespace assize::checkers

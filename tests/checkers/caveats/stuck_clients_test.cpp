@@ -313,6 +313,7 @@ TEST(StuckClients, a_static_member_that_returns_misses_only_the_partitions_that_
         };
         trial.begin();
         change_billing(trial, is_classic ? "classic" : "consumer", "Stable");
+        trial.tell("broker-1", model::MemberAssigned{"billing", "old", 0, 0, "orders-0"});
         model::PartitionChanged added{};
         added.topic = "orders";
         added.topic_id = ToldTrial::kTopicId;
@@ -322,6 +323,25 @@ TEST(StuckClients, a_static_member_that_returns_misses_only_the_partitions_that_
         replace_static_member(trial);
         EXPECT_EQ(caveats_in("orders-1"), is_classic ? "static-leader-misses-partitions" : "");
         EXPECT_EQ(caveats_in("orders-0"), "");
+    }
+}
+
+TEST(StuckClients, a_static_member_that_returns_misses_a_topic_only_until_the_next_rebalance) {
+    RunConfig setup = with_member();
+    setup.consumers.front().topics = {"orders"};
+    ToldTrial trial(std::move(setup));
+    const auto caveats = [&] {
+        return trial.caveats(Anomaly::kUnstableGroup, {.group = "billing"});
+    };
+    trial.begin();
+    change_billing(trial, "classic", "Stable", 1);
+    trial.tell("broker-1", model::MemberAssigned{"billing", "old", 0, 1, ""});
+    EXPECT_EQ(caveats(), "");
+    replace_static_member(trial);
+    EXPECT_EQ(caveats(), "static-leader-misses-partitions");
+    for (const char* state : {"PreparingRebalance", "CompletingRebalance", "Stable"}) {
+        change_billing(trial, "classic", state, 2);
+        EXPECT_EQ(caveats(), "") << state;
     }
 }
 

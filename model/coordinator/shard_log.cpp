@@ -45,7 +45,11 @@ bool take_batch(const wire::RecordBatchView& batch, const ShardLog::Reader& read
 // last records of the previous leader. Kafka 4.4.0 has the same behaviour.
 Offset ShardLog::committed() const {
     if (bug_ == PlantedBug::kOffsetsBeforeReplicated) return Offset(kMaxOffset);
-    const Offset committed = partition_->visible_end(log::FetchIsolation::kHighWatermark);
+    // A replica that has become a follower adopts the lower high watermark of its new leader, maybe
+    // before the coordinator resigns. The coordinator does not go back with it.
+    // Source: Kafka, SnapshottableCoordinator.updateLastCommittedOffset.
+    const Offset committed =
+        std::max(acknowledged_, partition_->visible_end(log::FetchIsolation::kHighWatermark));
     // Source: Kafka 3.9, GroupMetadataManager.doLoadGroupsAndOffsets.
     if (release_ == config::Release::k3_9) return std::max(committed, loaded_.end);
     const bool is_missed = bug_ == PlantedBug::kMissedHighWatermark && committed <= loaded_.end;
@@ -126,7 +130,9 @@ ShardLog::Result<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
 ShardLog::Result<void> ShardLog::wait_until_committed(sim::Fiber& fiber, const Appended& appended,
                                                       sim::Deadline deadline) {
     if (bug_ == PlantedBug::kOffsetsBeforeReplicated) return {};
-    return partition_->wait_until_committed(fiber, appended, deadline);
+    TRY(partition_->wait_until_committed(fiber, appended, deadline));
+    acknowledged_ = committed();
+    return {};
 }
 
 ShardLog::Result<void> ShardLog::wait_for_earlier(sim::Fiber& fiber, sim::Deadline deadline) const {

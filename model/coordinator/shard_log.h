@@ -72,6 +72,7 @@ private:
     const std::optional<PlantedBug> bug_;
     const config::Release release_;
     std::optional<Offset> last_written_;  // Or last read, when the state was loaded.
+    Offset acknowledged_{0};              // The value of committed() when a write last succeeded.
     /// Log end and high watermark when the state was loaded.
     struct Loaded {
         Offset end{0};

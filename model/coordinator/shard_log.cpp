@@ -120,9 +120,14 @@ ShardLog::Result<ShardLog::Appended> ShardLog::append_batch(sim::Fiber& fiber,
         last_written_ = first + RecordCount(wire::first_batch(batch)->last_offset_delta());
         on_written(first);
     };
-    const auto appended =
-        partition_->append(fiber, batch, replication::Acks::kAll, log::AppendOrigin::kCoordinator,
-                           terms, std::ref(note));
+    // The group coordinator of Kafka 4 appends with acks=1 and then waits for the high watermark,
+    // so a small ISR delays its records but does not reject them.
+    // Source: Kafka, CoordinatorPartitionWriter.append.
+    const bool ignores_isr =
+        release_ != config::Release::k3_9 && partition().topic == metadata::kOffsetsTopic;
+    const auto acks = ignores_isr ? replication::Acks::kLeader : replication::Acks::kAll;
+    const auto appended = partition_->append(fiber, batch, acks, log::AppendOrigin::kCoordinator,
+                                             terms, std::ref(note));
     if (!appended) return sim::Failure(appended.error().code);
     return *appended;
 }

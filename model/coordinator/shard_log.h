@@ -48,7 +48,7 @@ public:
     /// Fails: like reading the log; kCorruptMessage for a batch that cannot be decoded.
     Result<Offset> read_all(sim::Fiber& fiber, const Reader& reader);
 
-    /// Appends the records as one batch. Fails: like Partition::append() with Acks::kAll.
+    /// Appends the records as one batch. Fails: like Partition::append().
     Result<Appended> append(sim::Fiber& fiber, const std::vector<Record>& records, Now now,
                             const std::optional<WriteTransaction>& transaction,
                             const log::OnWritten& on_written);

@@ -64,6 +64,7 @@ RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Logs& 
     enter_told();
     if (read) enter_seen_fates(*read);
     const LostMarkers lost = find_lost_markers(logs_.written());
+    settle_aborted_before_loss(lost);
     for (std::uint32_t partition = 0; partition < partitions(); ++partition) {
         if (compaction_.partitions[partition]) {
             settle_compacted(partition);
@@ -71,7 +72,6 @@ RecordIndex::RecordIndex(Compaction compaction, const Sends& sends, const Logs& 
         }
         settle_offsets(partition);
     }
-    settle_aborted_before_loss(lost);
     settle_locations();
 }
 
@@ -256,26 +256,34 @@ void RecordIndex::settle_compacted(std::uint32_t partition) {
     const auto is_aborted = [&](const OffsetRow& row) {
         return fate_of(row) == TransactionFate::kAborted;
     };
-    // Ignore records beyond the end of the log, because truncation removed them and not compaction.
+    // Truncation removed the records beyond the end of the log, so compaction does not decide their
+    // fate. But the replicas that had these records may have compacted them before that.
     const ReadSpan* log = final_[partition];
     const auto is_behind = [&](std::int64_t offset) { return log && offset >= log->final_end; };
-    std::map<std::uint32_t, std::int64_t> last;
+    std::map<std::uint32_t, std::int64_t> last, last_behind;
     // The keys for which the final read found a value at an earlier offset.
     std::set<std::uint32_t> with_value;
     rows.for_each([&](std::int64_t offset, const OffsetRow& row) {
-        if (is_aborted(row) || is_behind(offset)) return;
+        if (is_behind(offset) ? row.aborted_before_loss : is_aborted(row)) return;
         const bool is_committed =
             row.fate == OffsetFate::kRead || !sees_nodes_ ||
             (row.written != kNoNumber && logs_.written()[row.written].committed != kNoEvent);
-        if (is_committed && key_of(row) != kNoNumber) last[key_of(row)] = offset;
+        if (is_committed && key_of(row) != kNoNumber)
+            (is_behind(offset) ? last_behind : last)[key_of(row)] = offset;
     });
     const std::int64_t cleaned_end = logs_.at(partition).cleaned_end;
     const std::set<std::int64_t> switches = offsets_before_new_leader(log, logs_.at(partition));
     rows.for_each([&](std::int64_t offset, OffsetRow row) {
-        if (is_behind(offset)) return;
-        const auto later = last.find(key_of(row));
-        const bool is_replaced = later != last.end() && later->second > offset;
+        const auto& last_of_key = is_behind(offset) ? last_behind : last;
+        const auto later = last_of_key.find(key_of(row));
+        const bool is_replaced = later != last_of_key.end() && later->second > offset;
         const bool is_expired = compaction_.expired_tombstones.contains(row.send);
+        if (is_behind(offset)) {
+            row.compacted_elsewhere =
+                offset < cleaned_end &&
+                (is_replaced || is_expired || is_aborted(row) || row.aborted_before_loss);
+            return rows.set(offset, row);
+        }
         if (is_replaced || is_aborted(row) || (is_expired && !with_value.contains(key_of(row)))) {
             row.compacted_elsewhere = offset < cleaned_end;
             row.is_expired_tombstone = is_expired;

@@ -51,6 +51,32 @@ void add_corrupt_quorum_leader(Observation& seen) {
     }
 }
 
+/// Finds the nodes whose own metadata log is corrupt and ends inside a batch of the leader. The
+/// checksum does not cover the base offset of a batch, so recovery keeps a batch whose offset has
+/// changed. The node then rejects the leader's batch, which begins below the node's log end.
+/// Source: Kafka 4.4, DefaultRecordBatch; UnifiedLog.append.
+void add_corrupt_quorum_followers(Observation& seen) {
+    const auto leader = seen.run().white_box().quorum().latest_leader();
+    const PartitionShadow* logs = seen.run().partition_history().known(kMetadataLabel, "");
+    const ReplicaShadow* source = leader && logs ? logs->find(model::BrokerId(*leader)) : nullptr;
+    if (!source) return;
+    for (const auto& [node, log] : logs->replicas) {
+        const auto epoch = source->epoch_at(log.end);
+        const auto written = epoch ? logs->epochs.find(*epoch) : logs->epochs.end();
+        if (written == logs->epochs.end()) continue;
+        const BatchMark* next = written->second.find_around(log.end);
+        if (!next || next->base == log.end ||
+            !seen.run().white_box().damage().damaged_at(*logs, node.value()))
+            continue;
+        const std::string name = seen.setup().node_name(node.value());
+        add_stuck_node(seen, name,
+                       seen.after_healing(fmt::format(
+                           "the metadata log is damaged on the disk of {}, and ends at offset {}, "
+                           "which is inside a batch of the leader",
+                           name, log.end.value())));
+    }
+}
+
 /// Finds consumers that are stuck on a corrupt record of a follower. After a checksum error, a
 /// consumer keeps fetching from the same preferred read replica (KIP-392).
 void add_corrupt_followers(Observation& seen) {
@@ -128,6 +154,7 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
 void observe_corrupt_record(Observation& seen) {
     add_corrupt_leaders(seen);
     add_corrupt_quorum_leader(seen);
+    add_corrupt_quorum_followers(seen);
     add_corrupt_followers(seen);
     for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders())
         add_unread_markers(seen, leader);

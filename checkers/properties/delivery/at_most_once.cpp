@@ -46,7 +46,7 @@ private:
             std::vector<RecordLocation> locations = ledger_.record_index().locations_of(send);
             // Before the run has ended, a copy that has not been read can still be truncated.
             std::erase_if(locations, [&](const RecordLocation& at) {
-                return (!at.survives && !at.deleted) ||
+                return (!at.survives && !at.deleted) || is_misreported(send, at) ||
                        (ledger_.is_provisional() && at.delivered == kNoEvent);
             });
             for (std::size_t i = 1; i < locations.size(); ++i) {
@@ -55,9 +55,17 @@ private:
                                   .other = locations[i],
                                   .is_first = i == 1});
             }
-        } else if (delivered > 1) {
-            suspects_.insert(send);
+            if (locations.size() > 1) return;
         }
+        if (delivered > 1) suspects_.insert(send);
+    }
+
+    /// Returns true if only a client claims that the send was at the location, and the leaders
+    /// wrote another record there. The deletion of that offset then deleted no copy of the send.
+    bool is_misreported(SendRef send, const RecordLocation& at) const {
+        if (at.survives || at.written != kNoNumber) return false;
+        const state::OffsetRow row = ledger_.record_index().offsets(at.partition).get(at.offset);
+        return row.written != kNoNumber && row.send.known() && row.send != send;
     }
 
     void look_at(const ReadSpan& read_span) {

@@ -23,6 +23,25 @@ TEST(AtMostOnce, each_send_at_its_own_offset_is_right) {
     EXPECT_EQ(script.status(Property::kAtMostOnce), "held*");
 }
 
+/// Send 1 is written at offset 1, and acknowledged at offset 0, which is then deleted.
+std::string status_after_deleting_acknowledged_offset(bool was_written_there) {
+    Script script(Script::idempotent());
+    if (!was_written_there) script.whole(0, 0);
+    script.send(1);
+    script.batch(2, {1});
+    if (was_written_there) script.write(2, 0);
+    script.write(2, 1);
+    script.ack(2, 0);
+    script.delete_below(1);
+    script.final_read(1, 2, {{1, 1}});
+    return script.status(Property::kAtMostOnce);
+}
+
+TEST(AtMostOnce, a_deleted_offset_is_a_copy_only_if_the_record_was_written_there) {
+    EXPECT_EQ(status_after_deleting_acknowledged_offset(false), "held*");
+    EXPECT_EQ(status_after_deleting_acknowledged_offset(true), "violated*");
+}
+
 TEST(AtMostOnce, two_readers_may_each_be_given_a_record) {
     Script script(Script::idempotent());
     script.whole(0, 0);

@@ -62,7 +62,8 @@ struct GroupPartition {
     bool reads_committed = false;
     /// Set if the group started to read this partition late: it had no position in its first
     /// generation, and got one later through auto.offset.reset=latest. The value is the event at
-    /// which the group should have started to read the partition.
+    /// which the group should have started to read the partition. It is kNoEvent if all records
+    /// are due, because the group started at a position from a deleted topic.
     std::optional<sim::EventId> due_since = std::nullopt;
 
     /// Returns the latest stretch of a read span that contains `offset` and started before the

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "checkers/caveats/catalogue.h"
+#include "checkers/properties/group/skips.h"
 
 namespace assize::checkers {
 
@@ -196,14 +197,16 @@ std::optional<std::int64_t> position_before_truncation(const Incident& incident)
     return turn->position;
 }
 
-/// Returns true if the consumer that sent `request` had received a record of the partition `number`
-/// by then.
-bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
-              std::uint32_t number) {
-    return std::ranges::any_of(ledger.read_spans().all(), [&](const state::ReadSpan& span) {
-        return span.reader == request.reader && span.partition == number &&
-               !span.deliveries.empty() && span.deliveries.front().event < request.began;
-    });
+/// Returns a cause if the group's first position in a recreated partition came from the old topic.
+/// The old offset needs no change of the coordinator here, because a coordinator also serves it
+/// until it has learned of the deletion and has written the tombstone.
+std::optional<Cause> start_from_old_topic(const Incident& incident, const state::Ledger& ledger) {
+    if (!incident.is_inherited) return std::nullopt;
+    const auto& old = ledger.logs().at(ledger.logs().at(incident.partition).before);
+    return Cause{old.topic_deletion()->event,
+                 fmt::format("the topic was deleted and created again, and a position from the old "
+                             "{} made the group start at offset {} in the new topic",
+                             ledger.partition_name(incident.partition), incident.began_at)};
 }
 
 void observe_offset_of_deleted_topic(Observation& seen) {
@@ -216,6 +219,7 @@ void observe_offset_of_deleted_topic(Observation& seen) {
         if (!cause) cause = move_by_new_topic(*each, ledger);
         if (const auto first = position_before_truncation(*each); first && !cause)
             cause = position_in_deleted(seen, each->group, each->partition, *first, each->began);
+        if (!cause) cause = start_from_old_topic(*each, ledger);
         if (cause) seen.add(*each, *cause);
     }
     for (const Regress& each : seen.regressions()) {

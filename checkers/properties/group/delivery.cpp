@@ -81,10 +81,34 @@ bool has_seen_all(const GroupDelivery::Part& part, const GroupPartition& history
            std::ranges::none_of(part.pipeline->workers, begins_late);
 }
 
+/// Returns true if the group started in a recreated partition at a position that a member had in
+/// the deleted topic. A reset, a seek and an offset that no member committed do not count, because
+/// the configuration, the application or the operator chose these positions.
+bool starts_at_inherited_position(const GroupPartition& history, const Ledger& ledger) {
+    using enum model::PositionReason;
+    const std::uint32_t before = ledger.logs().at(history.partition).before;
+    if (before == kNoNumber || !ledger.logs().at(before).topic_deletion()) return false;
+    const state::ReadSpan& span = *history.stretches.front().read_span;
+    // A truncation only lowers a position, so look for the turn that set the position.
+    const state::ReadSpan::Turn* origin = nullptr;
+    for (const state::ReadSpan::Turn& turn : span.turns) {
+        if (turn.index == 0 && turn.reason != kTruncation) origin = &turn;
+    }
+    // A member that keeps the partition during the deletion also keeps its position.
+    if (!origin) return span.assigned == kNoEvent;
+    const auto is_source = [&](const state::CommitRequest& each) {
+        return each.offset == origin->position && each.began < origin->event && !each.refused() &&
+               !had_read(ledger, each, history.partition);
+    };
+    return origin->reason == kCommitted &&
+           std::ranges::any_of(history.commits->requests, is_source);
+}
+
 /// Finds the partitions that a group got only after it had started to read. With
 /// auto.offset.reset=latest, the group reads such a partition from the log end and can miss
 /// records. To detect these records later, we set the partition's `due_since` to the event at which
-/// the group started to read.
+/// the group started to read. With auto.offset.reset=earliest, all records are due if the group
+/// started at a position from a deleted topic.
 void note_late_partitions(std::vector<GroupPartition>& histories, const RunState& run) {
     // For each group, the stretch (period of continuous reading) that started first.
     std::map<std::uint32_t, const Stretch*> starts;
@@ -104,6 +128,9 @@ void note_late_partitions(std::vector<GroupPartition>& histories, const RunState
             consumer && !consumer->from_earliest && first.set_by() == model::PositionReason::kReset;
         if (is_at_end && first.read_span->generation != start.read_span->generation)
             history.due_since = start.began;
+        if (consumer && consumer->from_earliest && !consumer->is_real &&
+            starts_at_inherited_position(history, run.ledger()))
+            history.due_since = kNoEvent;
     }
 }
 

@@ -78,6 +78,8 @@ struct Incident {
     std::optional<model::PositionReason> position_by = std::nullopt;
     state::SendRef result = {};  // For a pipeline, the last result of the first input.
     std::uint32_t transaction = state::kNoNumber;  // The transaction that contains `result`.
+    /// True if the records precede the group's first position, which came from a deleted topic.
+    bool is_inherited = false;
 };
 
 }  // namespace assize::checkers

@@ -162,7 +162,8 @@ private:
     }
 
     /// Handles a record before the position at which the group started. The record counts as
-    /// skipped if the group was already running when the record was sent.
+    /// skipped if the group was already running when the record was sent, or if it started at a
+    /// position from a deleted topic.
     void look_before_start(std::int64_t offset, const OffsetRow& row) {
         const bool is_deleted = row.fate == OffsetFate::kDeleted && log().deletion_of(offset);
         if (row.fate != OffsetFate::kRead && !is_deleted) return;
@@ -180,6 +181,8 @@ private:
                        .last = offset,
                        .send = row.send};
         explain(found, history_.stretches.front(), std::nullopt);
+        found.is_inherited = history_.due_since == kNoEvent;
+        if (found.is_inherited) found.one = found.other;
         add(found, history_.stretches.size());
     }
 
@@ -314,6 +317,14 @@ private:
 };
 
 }  // namespace
+
+bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
+              std::uint32_t number) {
+    return std::ranges::any_of(ledger.read_spans().all(), [&](const state::ReadSpan& span) {
+        return span.reader == request.reader && span.partition == number &&
+               !span.deliveries.empty() && span.deliveries.front().event < request.began;
+    });
+}
 
 Skips find_skips(const state::Ledger& ledger, const GroupPartition& history,
                  const ProcessedOffsets& processed) {

@@ -20,6 +20,11 @@ struct Skips {
     std::vector<Incident> incidents = {};
 };
 
+/// Returns true if the consumer that sent `request` had received a record of the partition `number`
+/// by then.
+bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
+              std::uint32_t number);
+
 /// Finds the records that a group has not processed. For each skipped record, determines why the
 /// next consumer started after the record.
 /// Requires: The history must outlive the result.

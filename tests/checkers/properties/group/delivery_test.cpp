@@ -73,6 +73,48 @@ TEST(GroupDelivery, a_deleted_topic_explains_only_an_offset_that_a_member_carrie
     EXPECT_EQ(status_of_commits_after_deletion(3, true), "violated*");
 }
 
+/// consumer-1 commits offset 3, and the topic is created again with five records. consumer-2 starts
+/// at `position`, which is truncated to `from`, and processes the remaining records.
+std::string status_of_start_in_new_topic(std::int64_t position, PositionReason reason,
+                                         std::int64_t from, bool from_earliest = true) {
+    struct : GroupScript {
+        using GroupScript::GroupScript;
+        using GroupScript::value_of;
+    } script(GroupScript::members(CommitTime::kAfterProcessing, true, from_earliest));
+    for (std::int64_t n = 0; n < 3; ++n) script.whole(10 + n, n);
+    script.take("consumer-1", 0, PositionReason::kReset);
+    for (std::int64_t n = 0; n < 3; ++n) {
+        script.read("consumer-1", {{n, 10 + n}});
+        const std::string value = script.value_of(10 + n);
+        script.tell("consumer-1",
+                    model::RecordProcessed{
+                        .group = "billing", .partition = "orders-0", .offset = n, .value = value},
+                    {});
+    }
+    script.commit("consumer-1", 3);
+    script.give_back("consumer-1");
+    script.recreate_topic();
+    script.write(5);
+    script.take("consumer-2", position, reason);
+    if (from != position) script.move_to("consumer-2", from, PositionReason::kTruncation);
+    script.work("consumer-2", from, 5);
+    script.end(5);
+    return script.status(kAtLeastOnce);
+}
+
+TEST(GroupDelivery, a_start_at_the_offset_of_a_deleted_topic_skips_the_earlier_records) {
+    using enum PositionReason;
+    EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 3), "violated offset-of-deleted-topic");
+    EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 2), "violated offset-of-deleted-topic");
+}
+
+TEST(GroupDelivery, a_chosen_start_in_a_recreated_topic_skips_nothing) {
+    using enum PositionReason;
+    EXPECT_EQ(status_of_start_in_new_topic(3, kSeek, 3), "held*");
+    EXPECT_EQ(status_of_start_in_new_topic(4, kCommitted, 4), "held*") << "no member committed 4";
+    EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 3, false), "held*");
+}
+
 TEST(GroupDelivery, a_group_that_began_at_the_end_has_no_claim_to_earlier_records) {
     GroupScript script(GroupScript::members(CommitTime::kAfterProcessing, true, false));
     script.write(6);

@@ -9,19 +9,21 @@ import sys
 import time
 
 try:
-    from kafka import KafkaProducer
-except ImportError:  # Debian's python3-kafka is installed only for Debian's Python.
+    from confluent_kafka import Producer
+except ImportError:  # Debian's package is installed only for Debian's Python.
     if sys.executable == "/usr/bin/python3":
-        sys.exit("this example needs python3-kafka, or: pip install kafka-python")
+        sys.exit("this example needs python3-confluent-kafka, or: pip install confluent-kafka")
     os.execv("/usr/bin/python3", ["/usr/bin/python3", *sys.argv])
 
 acks = sys.argv[1] if len(sys.argv) > 1 else "all"
-producer = KafkaProducer(bootstrap_servers=os.environ["KAFKA_BOOTSTRAP_SERVERS"], client_id="shop",
-                         acks=acks if acks == "all" else int(acks), retries=1000)
-sends = []
+# Without idempotence, a retry after the leader's crash could write an order twice.
+producer = Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"],
+                     "client.id": "shop", "acks": acks, "enable.idempotence": acks == "all",
+                     "log_level": 2})
+errors = []
 for number in range(1000):
-    sends.append(producer.send("orders", key=b"customer %d" % (number % 20), value=b"one coffee"))
+    producer.produce("orders", key=b"customer %d" % (number % 20), value=b"one coffee",
+                     on_delivery=lambda error, _: errors.append(error))
     time.sleep(0.01)
 producer.flush()
-producer.close()
-print(f"{sum(send.succeeded() for send in sends)} of {len(sends)} orders were acknowledged")
+print(f"{errors.count(None)} of 1000 orders were acknowledged")

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/properties/ledger_property.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {
@@ -183,6 +184,25 @@ TEST_F(AckedSurvivesTest, rejects_an_election_that_drops_a_record) {
     EXPECT_EQ(verdict.witness[3].role, "broker-1 crashed");
     EXPECT_EQ(verdict.witness[4].role, "broker-2 leads in epoch 1 without it");
     EXPECT_EQ(verdict.witness[5].role, "broker-3 truncates 4 -> 3: drops it");
+}
+
+/// A known cause explains only a loss that follows it, so the time of the loss matters.
+TEST(RemovalOfRecord, is_the_deletion_only_if_a_later_leader_brought_the_record_back) {
+    for (const bool comes_back : {true, false}) {
+        ToldTrial trial;
+        trial.begin();
+        trial.write_one(0);
+        trial.elect(2, 1, {2});
+        if (comes_back) trial.elect(1, 2, {1});
+        trial.high_watermark(1, 1);
+        trial.delete_below(1, model::LogStartReason::kDeleteRecords);
+        trial.finish();
+        const state::Ledger& ledger = trial.judge().run_state().ledger();
+        const std::uint32_t number = ledger.find_partition("orders-0");
+        const state::Logs::Partition& log = ledger.logs().at(number);
+        EXPECT_EQ(removal_of(ledger, {.partition = number, .offset = 0, .written = 0}),
+                  comes_back ? log.deletion_of(0)->event : log.leaderships().back().event);
+    }
 }
 
 // --- What is lost, and was not promised.

@@ -109,8 +109,13 @@ void WhiteBox::add_checkers() {
 }
 
 void WhiteBox::on_event(const sim::Event& event) {
-    // A guard depends on what the controller knows, which can be less than what the znodes say.
-    if (is_superseded(event)) return request_guards_.on_decision(event);
+    if (is_superseded(event)) {
+        // KafkaZnodes restates no change of a topic whose deletion was requested. The controller
+        // can still elect leaders until it handles the request, and clients follow these leaders.
+        if (event.as<model::PartitionChanged>()) client_guards_.on_producer(event);
+        // A guard depends on what the controller knows, which can be less than what the znodes say.
+        return request_guards_.on_decision(event);
+    }
     violations_.set_event(event.last_id());
     damage_.begin(event.last_id());
     router_.on_event(event);

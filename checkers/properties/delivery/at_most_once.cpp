@@ -61,11 +61,13 @@ private:
     }
 
     /// Returns true if only a client claims that the send was at the location, and the leaders
-    /// wrote another record there. The deletion of that offset then deleted no copy of the send.
+    /// wrote another record there, or none. The deletion of that offset then deleted no copy of the
+    /// send.
     bool is_misreported(SendRef send, const RecordLocation& at) const {
         if (at.survives || at.written != kNoNumber) return false;
         const state::OffsetRow row = ledger_.record_index().offsets(at.partition).get(at.offset);
-        return row.written != kNoNumber && row.send.known() && row.send != send;
+        if (row.written == kNoNumber) return ledger_.sees_nodes();
+        return row.send.known() && row.send != send;
     }
 
     void look_at(const ReadSpan& read_span) {

@@ -52,7 +52,8 @@ void observe_damaged_client_message(Observation& seen) {
         const std::string& client = setup.is_node(each.sender) ? each.receiver : each.sender;
         if (setup.is_node(client)) continue;
         const Cause cause{each.received_at, to_string(each)};
-        seen.add(Anomalies::all().without({Anomaly::kLateSend, Anomaly::kDeniedWrite}),
+        const Anomalies of_clients = Anomalies::all().without({Anomaly::kRoleInvariant});
+        seen.add(of_clients.without({Anomaly::kLateSend, Anomaly::kDeniedWrite}),
                  {.client = client}, cause);
         if (each.api == "Produce") add_denied_sends(seen, client, cause);
         if (each.receiver == client && setup.producer(client))
@@ -61,7 +62,11 @@ void observe_damaged_client_message(Observation& seen) {
             add_records_at_wrong_offsets(seen, client, cause);
         if (const ConsumerSetup* consumer = setup.consumer(client);
             consumer && consumer->membership) {
-            seen.add(Anomalies::all(), {.group = consumer->membership->group}, cause);
+            // After a damaged SyncGroup response, a member can take partitions that differ from
+            // those that the coordinator stored, which violates stale_assignment_ignored.
+            const bool has_assignment = each.api == "SyncGroup" && each.receiver == client;
+            seen.add(has_assignment ? Anomalies::all() : of_clients,
+                     {.group = consumer->membership->group}, cause);
         }
         if (const ProducerSetup* producer = setup.producer(client);
             producer && !producer->transactional_id.empty()) {
@@ -87,8 +92,8 @@ const Caveat kDamagedClientMessage{
              .workaround = "use TLS between clients and brokers",
              .scenario = "damaged_client_message"},
     .explains = Anomalies::all().without({Anomaly::kUnexpectedRead, Anomaly::kLocalInvariant,
-                                          Anomaly::kRoleInvariant, Anomaly::kReplicaInvariant,
-                                          Anomaly::kLostMetadata, Anomaly::kNoRecovery}),
+                                          Anomaly::kReplicaInvariant, Anomaly::kLostMetadata,
+                                          Anomaly::kNoRecovery}),
     .observe = observe_damaged_client_message};
 
 }  // namespace assize::checkers

@@ -23,7 +23,7 @@ replication_factor = 1
 topic = "orders"
 rate = 10
 [phases]
-warm_up = "500ms"
+warm_up = "2s"
 faults = "4s"
 """
 POWER_LOSS = """
@@ -73,7 +73,8 @@ class VirtualTimeTest(unittest.TestCase):
 
     def test_a_full_disk_stops_the_broker_and_its_error_is_an_event(self):
         verdict = self.verdict('[[fault]]\nat = "0s"\ndisk_full = "broker-1"\nfor = "2s"\n')
-        self.assertIn("No space left on device", self.assize("log", verdict["folder"]).stdout)
+        self.assertIn("logged an error: Shutdown broker because all log dirs",
+                      self.assize("log", verdict["folder"]).stdout)
         self.assertEqual(verdict["account"]["lost"], 0)
 
     def test_the_broker_reads_the_clock_of_its_host(self):
@@ -86,7 +87,7 @@ class VirtualTimeTest(unittest.TestCase):
     def test_a_failure_is_shrunk_on_kafka(self):
         pause = '[[fault]]\nat = "3s"\npause = "broker-1"\nfor = "100ms"\n'
         folder = self.verdict(POWER_LOSS + pause)["folder"]
-        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--seconds=60",
+        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--seconds=45",
                                         "--json").stdout)
         self.assertEqual(shrunk["faults"], [2, 1])
         self.assertIn('on = "kafka:4.4.0"', (self.folder / shrunk["plan"]).read_text())

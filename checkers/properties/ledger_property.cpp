@@ -100,7 +100,7 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
     // The old leader may append the batch after the election, if it does not yet know that it has
     // been replaced. In that case, we return the event of the append instead of the election.
     if (elected != state::kNoEvent) elected = std::max(elected, batch.written);
-    // If the final log kept the batch until its deletion, no earlier election removed it for good.
+    // If the final log kept the batch until its deletion, an earlier election did not lose it.
     const auto* deletion = log.deletion_of(location.offset);
     return deletion && batch.survives ? std::max(elected, deletion->event) : elected;
 }

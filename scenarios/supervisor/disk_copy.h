@@ -18,7 +18,7 @@ namespace assize::scenarios::supervisor {
 sim::Result<void, sim::DiskError> copy_to_disk(sim::Fiber& fiber,
                                                const std::filesystem::path& folder);
 
-/// Replaces the content of a real folder by that of the host's disk, for example after a power
+/// Replaces the content of a real folder with the files on the host's disk, as after a power
 /// loss. All files get the host's current time as their time of modification.
 /// Fails: A real file cannot be written.
 sim::Result<void, std::string> copy_from_disk(sim::Fiber& fiber,

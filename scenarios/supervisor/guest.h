@@ -64,7 +64,7 @@ struct Guest {
     sim::Random costs;
     sim::Random entropy;
 
-    /// The processes in the order of their start. The first one is that of start_sandbox().
+    /// The processes in the order of their start. start_sandbox() creates the first one.
     std::list<Process> processes = {};
     sim::Condition changed = {};  // Notified when a process calls exec or ends.
     int exit_status = 0;

@@ -33,7 +33,7 @@ struct SupervisorOptions {
     sim::Duration patience = sim::Duration::seconds(20);
 };
 
-/// What the supervised programs of one simulation share. While this object exists, the calling
+/// The state that the programs of one simulation share. While this object exists, the calling
 /// thread and the programs stay on one processor, because they only ever take turns.
 class Supervisor {
 public:

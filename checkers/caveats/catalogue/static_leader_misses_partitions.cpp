@@ -8,7 +8,7 @@ namespace assize::checkers {
 namespace {
 
 /// Only the leader of a classic group compares the assignment with the metadata. A static leader
-/// that returns takes its present metadata for that of the assignment, so it never notices a
+/// that returns assumes that the assignment matches its current metadata, so it never notices a
 /// partition that is missing at this time. The reason why the partition is missing does not matter:
 /// it may be new, or the leader may have had old metadata or no access to the topic.
 void observe_static_leader_misses_partitions(Observation& seen) {

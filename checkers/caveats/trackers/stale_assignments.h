@@ -62,7 +62,7 @@ private:
     void on(const model::MemberAssigned& fact);
 
     std::map<std::string, Group, std::less<>> groups_;
-    std::set<std::string, std::less<>> partitions_;  // Without those of internal topics.
+    std::set<std::string, std::less<>> partitions_;  // Internal topics are left out.
 };
 
 }  // namespace assize::checkers

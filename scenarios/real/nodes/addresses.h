@@ -47,7 +47,7 @@ public:
     /// Fails: The folder cannot be created, or the cluster has more than 254 nodes.
     static sim::Result<Addresses, std::string> in_folder(const model::ClusterConfig& cluster);
 
-    /// Returns that folder, or null if the sockets are those of the machine.
+    /// Returns that folder, or null if the nodes use the machine's TCP sockets.
     const PrivateFolder& folder() const { return folder_; }
     /// Converts an address that the nodes use to the one that this process uses for the same
     /// socket.

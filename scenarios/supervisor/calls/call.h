@@ -19,7 +19,7 @@ namespace assize::scenarios::supervisor {
 using Answer = std::optional<std::int64_t>;
 inline constexpr Answer kExecute = std::nullopt;
 
-/// How a wait has ended. kInterrupted means that the thread has a signal or has been killed.
+/// The result of a wait. kInterrupted means that the thread has a signal or has been killed.
 enum class Waited : std::uint8_t { kReady, kTimedOut, kInterrupted };
 
 /// A system call at which a thread has stopped.

@@ -31,7 +31,7 @@ Answer wait_for_child(Call& call, std::size_t flags, bool returns_id) {
     return waited == Waited::kReady ? call.repeat() : kRestartAfterSignal;
 }
 
-// The ids in the call are those of the program's PID namespace. It is simpler to look at all
+// The ids in the call belong to the program's PID namespace. It is simpler to look at all
 // processes afterwards than to translate them.
 Answer send_signal(Call& call, std::size_t signal) {
     const std::int64_t result = call.execute();

@@ -30,9 +30,8 @@ sim::Result<std::optional<FirstDifference>, std::string> find_first_difference(
 std::optional<std::string> first_difference(const reports::EventLog& one,
                                             const reports::EventLog& other);
 
-/// Returns a further line that names the first system call in which the real nodes of a run differ
-/// from those of an earlier run, whose folder of nodes is given. Returns an empty string if there
-/// is no such call.
+/// Compares the real nodes of a run with the nodes of an earlier run, whose folder is `earlier`.
+/// Returns a line that names the first system call that differs, or an empty string if none does.
 std::string difference_in_nodes(const std::filesystem::path& earlier, const LiveRun& run);
 
 }  // namespace assize::scenarios

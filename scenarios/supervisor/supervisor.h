@@ -27,7 +27,7 @@ struct SupervisorOptions {
     std::filesystem::path call_log = {};  // See CallLog.
     /// The mean virtual time of a system call. The seed chooses each call's time between a half and
     /// one and a half of this value. Computation between the calls takes no time.
-    sim::Duration call_cost = sim::Duration::microseconds(30);
+    sim::Duration call_cost = sim::Duration::microseconds(60);
     /// The CPU time after which a thread that makes no system call lets other threads run. The run
     /// is then no longer repeatable.
     sim::Duration patience = sim::Duration::seconds(20);

@@ -2,18 +2,20 @@
 """Measures how far the model and a real Kafka agree, and writes docs/kafka/fidelity.md, and a
 page in docs/kafka/confirmed for each finding that Kafka showed.
 
-    fidelity.py scenarios [NAME...]   runs the scenarios of the library on both targets
+    fidelity.py scenarios             draws scenarios of the library at random, and runs them on
+                                      both targets
     fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka, the limits that
                                       have `cause_in`, and the open plans
     fidelity.py page                  only writes the page, from the results so far
 
-The cheapest come first. Each result is a file in --out, and is not measured again unless --again
-is given: so Ctrl-C loses only the runs in progress. It is a measurement, not a test.
+Each result is a file in --out, and is not measured again unless --again is given. Ctrl-C therefore
+loses only the runs in progress. This is a measurement, not a test.
 """
 
 import argparse
 import json
 import os
+import random
 import re
 import signal
 import subprocess
@@ -27,7 +29,6 @@ import fidelity_page
 
 ROOT = Path(__file__).resolve().parents[2]
 NO_KAFKA, INTERRUPTED = 70, 130
-START_OF_JVM = 3  # Seconds of processor time.
 
 
 @dataclass
@@ -45,14 +46,20 @@ class Job:
             self.process = subprocess.Popen(command, stdout=output, stderr=errors)
         self.started = time.monotonic()
 
-    def has_ended(self) -> bool:
-        pid, status, usage = os.wait4(self.process.pid, os.WNOHANG)
+    def has_ended(self, limit: float) -> bool:
+        """A job that has run for more than `limit` seconds is killed, and has no verdict."""
+        is_late = time.monotonic() - self.started > limit
+        if is_late:
+            self.process.kill()
+        pid, status, usage = os.wait4(self.process.pid, 0 if is_late else os.WNOHANG)
         if pid == 0:
             return False
         self.process.returncode = code = os.waitstatus_to_exitcode(status)
         output, errors = (self.file.with_suffix(suffix).read_text("utf-8", "replace")
                           for suffix in (".out", ".err"))
-        if code in (NO_KAFKA, INTERRUPTED) or code < 0:
+        if is_late:
+            output, errors = "", f"assize: it was stopped after {limit:.0f} s"
+        elif code in (NO_KAFKA, INTERRUPTED) or code < 0:
             sys.stderr.write(errors)  # That is no result: the next call tries it again.
             return True
         result = {"status": code, "output": json.loads(output or "null"),
@@ -73,7 +80,7 @@ def run_all(jobs: list, options, at_once: int, on_end=lambda job: None):
                 waiting[0].start(options.program)
                 running.append(waiting.pop(0))
             time.sleep(0.02)
-            for job in [job for job in running if job.has_ended()]:
+            for job in [job for job in running if job.has_ended(options.limit)]:
                 running.remove(job)
                 on_end(job)
     finally:
@@ -98,43 +105,41 @@ def subjects(program: Path) -> dict:
             "findings": bugs | {name: name for name in plans}, "caveats": caveats}
 
 
-def cheapest_first(chosen: dict, options) -> list:
-    """Runs the scenarios on the model. Returns (name, verdict) of those that are short enough."""
-    jobs = {scenario: Job(options.out / "scenarios" / scenario / "model.json",
-                          ["run", scenario, "--clients-only"]) for scenario in chosen.values()}
-    run_all(list(jobs.values()), options, options.jobs)
-    verdicts = [(name, json.loads(jobs[scenario].file.read_bytes())["output"])
-                for name, scenario in chosen.items() if jobs[scenario].file.exists()]
-    # `assize confirm` says by itself why it cannot try a plan that has no verdict.
-    first = [each for each in verdicts if not each[1] and options.what == "findings"]
-    short = [each for each in verdicts if each[1] and seconds_of(each[1]) <= options.longest]
-    return first + sorted(short, key=lambda each: cost_of(each[1]))
+def verdict_of(job: Job):
+    return json.loads(job.file.read_bytes())["output"] if job.file.exists() else None
 
 
-def seconds_of(verdict: dict) -> float:
-    return verdict["stats"]["virtual_ns"] / 1e9
+def clock_option(options) -> list:
+    return ["--real-time"] if options.real_time else []
 
 
-def jvms_of(verdict: dict) -> int:
-    return sum(map(int, re.findall(r"\d+", verdict["cluster"])))
+def compare_drawn(names: list, options, on_end) -> list:
+    """Shuffles the names, and runs them until --count scenarios have a verdict on both targets.
+    Returns the jobs on Kafka."""
+    names = sorted(names)
+    random.Random(options.seed).shuffle(names)
+    jobs = []
+    while names and (missing := options.count - sum(bool(verdict_of(job)) for job in jobs)) > 0:
+        drawn, names = names[:missing], names[missing:]
+        models = {name: Job(options.out / "scenarios" / name / "model.json",
+                            ["run", name, "--clients-only"]) for name in drawn}
+        run_all(list(models.values()), options, options.jobs)
+        for name, model in models.items():
+            if verdict := verdict_of(model):
+                release = "3.9.2" if "ZooKeeper" in verdict["cluster"] else "4.4.0"
+                jobs.append(Job(model.file.with_stem("kafka"), [
+                    "run", name, "--on", options.on or f"kafka:{release}", *clock_option(options)]))
+        run_all([job for job in jobs if job.arguments[1] in drawn], options, options.jobs, on_end)
+    return jobs
 
 
-def cost_of(verdict: dict) -> float:
-    """A guess in seconds: the run itself, a start for each node and fault, and the traffic."""
-    stats = verdict["stats"]
-    starts = jvms_of(verdict) + stats["faults"]
-    return seconds_of(verdict) + START_OF_JVM * starts + stats["events"] / 5000
-
-
-def job_for(name: str, verdict: dict, options) -> Job:
-    file = options.out / options.what / name / "kafka.json"
-    clock = ["--real-time"] if options.real_time else []
-    if options.what == "scenarios":
-        release = "3.9.2" if "ZooKeeper" in verdict["cluster"] else "4.4.0"
-        return Job(file, ["run", name, "--on", options.on or f"kafka:{release}", *clock])
+def confirm_all(names: list, options, on_end) -> list:
     on = ["--on", options.on] if options.on else []
-    return Job(file, ["confirm", name, *on, *clock, f"--attempts={options.attempts}",
-                      f"-j{options.jobs}"])
+    jobs = [Job(options.out / "findings" / name / "kafka.json",
+                ["confirm", name, *on, *clock_option(options), f"--attempts={options.attempts}",
+                 f"-j{options.jobs}"]) for name in names]
+    run_all(jobs, options, 1, on_end)  # `assize confirm` runs its attempts side by side itself.
+    return jobs
 
 
 def parse_options():
@@ -147,8 +152,11 @@ def parse_options():
     parser.add_argument("--attempts", type=int, default=10,
                         help="the most seeds for each finding; default: 10")
     parser.add_argument("--real-time", action="store_true", help="run Kafka in real time")
-    parser.add_argument("--longest", type=float, default=600, metavar="SECONDS",
-                        help="leave out what lasts longer in virtual time; default: 600")
+    parser.add_argument("--count", type=int, default=40,
+                        help="the number of scenarios to draw; default: 40")
+    parser.add_argument("--seed", type=int, default=1, help="the seed of the draw; default: 1")
+    parser.add_argument("--limit", type=float, default=300, metavar="SECONDS",
+                        help="stop a command that takes longer; default: 300")
     parser.add_argument("--again", action="store_true", help="replace the results that exist")
     parser.add_argument("--on", help="default: the release that the model follows")
     parser.add_argument("--program", type=Path, default=ROOT / "build/release/bin/assize")
@@ -180,10 +188,8 @@ def main():
         everything = known[options.what]
         if unknown := [name for name in options.names if name not in everything]:
             sys.exit(f"not among the {options.what}: {', '.join(unknown)}")
-        chosen = {name: everything[name] for name in options.names} or everything
-        jobs = [job_for(*each, options) for each in cheapest_first(chosen, options)]
-        # `assize confirm` runs its attempts side by side itself.
-        run_all(jobs, options, options.jobs if options.what == "scenarios" else 1, write_page)
+        measure = compare_drawn if options.what == "scenarios" else confirm_all
+        jobs = measure(options.names or list(everything), options, write_page)
     write_page()
     print(f"wrote {options.page}")
     if left := [job.file.parent.name for job in jobs if not job.file.exists()]:

@@ -5,6 +5,7 @@ function(embed_text file)
   file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/generated/scenarios/${file}.inc"
        CONTENT "R\"text(@text@)text\"\n" @ONLY)
 endfunction()
+embed_text(real/clients/Driver.java)
 embed_text(real/nodes/pom.xml)
 embed_text(tools/info/init.toml)
 

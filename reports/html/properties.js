@@ -58,9 +58,10 @@ function showConfiguration(run) {
 function showReproduction(run) {
   const isPlain = /^[\w+./:=@,-]*$/.test(run.folder ?? "");
   const folder = isPlain ? run.folder : `'${run.folder.replaceAll("'", "'\\''")}'`;
-  const commands = [[run.target ? "Make another attempt; real nodes never repeat a run exactly"
-                                : "Run the scenario again, with the same seed", run.reproduce]];
-  if (run.folder && !run.target) {
+  const commands = [[run.replayable ? "Run the scenario again, with the same seed"
+                                    : "Make another attempt; this run cannot be repeated exactly",
+                     run.reproduce]];
+  if (run.folder && run.replayable) {
     commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${folder}`]);
   }
   if (run.folder) {

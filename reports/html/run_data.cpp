@@ -155,6 +155,8 @@ Json summary_data(const RunSummary& run, const EventLog& log, const Describer& d
         {"version", run.version},
         {"git", run.git},
         {"target", run.target_name()},
+        {"replayable", run.is_replayable()},
+        {"real_time", run.target && !run.target->has_virtual_time},
         {"not_checked", run.verdict.not_checked},
         {"cluster", run.cluster},
         {"faults", run.faults},

@@ -6,7 +6,7 @@ function showHead(run) {
   byId("badge").textContent = run.headline.label;
   byId("badge").classList.add(run.headline.tone);
   byId("what").textContent = `${run.scenario} · seed ${run.seed}` +
-    (run.target ? ` · on a ${run.target} · not replayable` : "");
+    (run.target ? ` · on a ${run.target}` : "") + (run.replayable ? "" : " · not replayable");
 }
 
 const paragraphs = (texts) => texts.filter(Boolean).map((text) => element("p", {}, text));
@@ -69,7 +69,7 @@ function numbers(run) {
   const {stats} = run;
   const all = [
     [grouped(stats.events), "events"],
-    [lasting(stats.virtual_ns), run.target ? "of real time" : "of virtual time"],
+    [lasting(stats.virtual_ns), run.real_time ? "of real time" : "of virtual time"],
     [grouped(stats.records_acked), "records acknowledged"],
     [grouped(stats.records_delivered), "delivered"], [grouped(stats.faults), faultsInWords(stats)]];
   return element("ul", {class: "numbers"},

@@ -429,9 +429,10 @@ static void members(JsonMembers& json, RunStats& stats) {
 }
 
 static void members(JsonMembers& json, RealTarget& target) {
-    std::string name = "kafka";
+    std::string name = target.version.empty() ? "model" : "kafka";
     json.required("name", name);
     json.required("version", target.version);
+    json.optional("java_clients", target.clients, !target.clients.empty());
     json.required("java", target.java);
     json.required("replayable", target.is_replayable);
     json.required("nodes_cpu_ns", target.nodes_cpu_ns);

@@ -27,8 +27,9 @@ enum class Determinism : std::uint8_t { kNotChecked, kChecked };
 
 /// Describes the real Kafka cluster that a run used.
 struct RealTarget {
-    std::string version = {};       // The Kafka version, such as "4.4.0".
-    std::string java = {};          // The Java version, such as "17.0.15".
+    std::string version = {};  // The version of the nodes, such as "4.4.0". Empty for the model.
+    std::string clients = {};  // The version of the Java clients. Empty for simulated clients.
+    std::string java = {};     // The Java version, such as "17.0.15".
     std::int64_t nodes_cpu_ns = 0;  // The CPU time of all JVMs.
     /// The CPU time of Assize itself, which runs the network proxy, the clients and the checkers.
     std::int64_t assize_cpu_ns = 0;
@@ -77,7 +78,11 @@ struct RunSummary {
     std::optional<int> exit_code = std::nullopt;
 
     /// Returns text such as "real Kafka 4.4.0", or an empty string for a simulated run.
-    std::string target_name() const { return target ? "real Kafka " + target->version : ""; }
+    std::string target_name() const {
+        if (!target) return "";
+        return (target->version.empty() ? "simulated cluster" : "real Kafka " + target->version) +
+               (target->clients.empty() ? "" : " with the Java clients " + target->clients);
+    }
     bool is_replayable() const { return !target || target->is_replayable; }
 };
 

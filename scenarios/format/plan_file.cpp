@@ -144,6 +144,7 @@ Scenario as_scenario(const Plan& plan) {
         .name = plan.scenario,
         .title = plan.title,
         .on = plan.on,
+        .clients = plan.clients,
         .seed = plan.seed,
         .reseed = plan.reseed,
         .bug = plan.cluster.bug,

@@ -285,6 +285,10 @@ Fields<Scenario> fields_of(TableOf<Scenario>) {
         field<&S::on, TextCodec>(
             "on", "the real Kafka that runs the plan, such as kafka:4.4.0; --on overrides it",
             In::kPlans),
+        field<&S::clients, TextCodec>(
+            "clients",
+            "the real clients that run the plan, such as java:4.4.0; --clients overrides it",
+            In::kPlans),
         field<&S::seed, SeedCodec>(
             "seed", "the seed of all random numbers; --seed overrides it; default: 1"),
         field<&S::reseed, ExplicitCodec<ReseedPlan>>(

@@ -174,6 +174,7 @@ Plan plan_of(const Scenario& scenario, std::uint64_t seed) {
         .scenario = scenario.name,
         .title = scenario.title,
         .on = scenario.on,
+        .clients = scenario.clients,
         .seed = seed,
         .reseed = scenario.reseed,
         .cluster = format::cluster_of(scenario.cluster),

@@ -348,6 +348,9 @@ struct Plan {
     /// The real Kafka on which the plan runs, such as "kafka:4.4.0". If empty, it runs on the
     /// model.
     std::optional<std::string> on = std::nullopt;
+    /// The real clients that the applications use, such as "java:4.4.0". If empty, they use the
+    /// model's clients.
+    std::optional<std::string> clients = std::nullopt;
     std::uint64_t seed = 1;
     std::optional<ReseedPlan> reseed = std::nullopt;
     model::ClusterConfig cluster = {};
@@ -372,6 +375,11 @@ struct Plan {
     std::optional<AppPlan> app = std::nullopt;
     bool operator==(const Plan&) const = default;
 };
+
+/// Returns true if the nodes or the clients of the plan are real processes.
+inline bool has_real_processes(const Plan& plan) {
+    return plan.on || plan.clients;
+}
 
 /// Returns the names of a group's members in the order of the plan. Consumers come first, followed
 /// by the workers of pipelines.

@@ -208,7 +208,8 @@ struct Scenario {
     std::string name;
     std::string title = {};
     std::optional<std::string> on = std::nullopt;  // See Plan::on. Only a plan file can set this.
-    std::uint64_t seed = 1;                        // The default seed, which the user can override.
+    std::optional<std::string> clients = std::nullopt;  // Likewise.
+    std::uint64_t seed = 1;  // The default seed, which the user can override.
     /// A switch to another seed during the run. Only a plan file can set this, not a scenario file.
     std::optional<ReseedPlan> reseed = std::nullopt;
     /// The default planted bug, which the user can override.

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <sys/resource.h>
 #include <algorithm>
 #include <fstream>
 #include <map>
@@ -11,7 +10,6 @@
 
 #include "model/facts/trial.h"
 #include "scenarios/os/machine_state.h"
-#include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/real/cold_start.h"
 #include "scenarios/real/inside/final_files.h"
@@ -19,9 +17,7 @@
 #include "scenarios/real/nodes/nodes.h"
 #include "scenarios/real/polled_view.h"
 #include "scenarios/real/proxy/proxy.h"
-#include "scenarios/real/refusals.h"
 #include "scenarios/real/view_facts.h"
-#include "scenarios/run/run_folder.h"
 #include "scenarios/target/cluster_under_test.h"
 #include "sim/facts.h"
 #include "sim/network/network.h"
@@ -43,10 +39,9 @@ constexpr std::int64_t kIdlePercentLeast = 10;
 /// process, such as a crash or a pause, is also done to its JVM.
 class RealCluster final : public ClusterUnderTest, private sim::TraceSubscriber {
 public:
-    /// The nodes run in virtual time if they were prepared for it. When this object is destroyed,
-    /// it adds what it has found to `findings`.
     RealCluster(sim::Simulation& simulation, const Plan& plan, const Distribution& distribution,
-                Nodes& nodes, RunResult& findings);
+                Nodes& nodes, EventLoop& loop, supervisor::Supervisor* supervisor,
+                std::vector<std::string>& notes);
     ~RealCluster() override;
 
     sim::Result<void, std::string> open_proxy();
@@ -106,9 +101,9 @@ private:
     const Plan& plan_;
     const model::ClusterConfig& config_;
     Nodes& nodes_;
-    RunResult& findings_;
-    EventLoop loop_;
-    std::optional<supervisor::Supervisor> supervisor_;  // Empty in real time.
+    std::vector<std::string>& notes_;
+    EventLoop& loop_;
+    supervisor::Supervisor* const supervisor_;
     PolledView view_;
     ViewFacts facts_;
     std::unique_ptr<Proxy> proxy_;
@@ -126,13 +121,15 @@ private:
 };
 
 RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
-                         const Distribution& distribution, Nodes& nodes, RunResult& findings)
+                         const Distribution& distribution, Nodes& nodes, EventLoop& loop,
+                         supervisor::Supervisor* supervisor, std::vector<std::string>& notes)
     : simulation_(simulation),
       plan_(plan),
       config_(plan.cluster),
       nodes_(nodes),
-      findings_(findings),
-      loop_(simulation, nodes.addresses().folder() ? Clock::kVirtual : Clock::kReal),
+      notes_(notes),
+      loop_(loop),
+      supervisor_(supervisor),
       view_(loop_, config_, distribution, nodes.addresses()),
       facts_(plan, *this) {
     for (const model::NodeConfig& node : config_.nodes) add_host(node.name(), node);
@@ -141,12 +138,7 @@ RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
     std::int32_t number = 0;
     for (const auto& server : servers) add_host(model::zookeeper_name(++number), server);
     simulation.trace().subscribe(*this);
-    if (const PrivateFolder& sockets = nodes.addresses().folder()) {
-        supervisor_.emplace(loop_,
-                            supervisor::SupervisorOptions{sockets, nodes.folder() / kCallsFile});
-    } else {
-        write_clock();
-    }
+    if (!supervisor_) write_clock();
 }
 
 void RealCluster::add_host(const std::string& name, const auto& node) {
@@ -182,19 +174,9 @@ void RealCluster::write_clock() {
 RealCluster::~RealCluster() {
     simulation_.trace().unsubscribe(*this);
     for (const auto& [node, how] : ended_by_itself_) {
-        findings_.notes.push_back(
-            fmt::format("{} {}: see {}", node, how, nodes_.node(node).log().string()));
+        notes_.push_back(fmt::format("{} {}: see {}", node, how, nodes_.node(node).log().string()));
     }
-    if (!supervisor_) {
-        note_overload();
-        return;
-    }
-    for (const std::string& each : supervisor_->unsupported) findings_.notes.push_back(each);
-    if (!supervisor_->calls.close())
-        findings_.file_errors.push_back("cannot write " + (nodes_.folder() / kCallsFile).string());
-    findings_.trace_hash = supervisor_->calls.hash();
-    findings_.target->is_replayable = supervisor_->is_repeatable;
-    findings_.target->nodes_cpu_ns = supervisor_->cpu_time.nanoseconds();
+    if (!supervisor_) note_overload();
 }
 
 void RealCluster::note_overload() {
@@ -202,13 +184,13 @@ void RealCluster::note_overload() {
     const std::int64_t all = ticks.all - ticks_when_warm_.all;
     const std::int64_t idle = ticks.idle - ticks_when_warm_.idle;
     if (is_warm_ && all > 0 && idle * 100 < all * kIdlePercentLeast) {
-        findings_.notes.push_back(fmt::format(
+        notes_.push_back(fmt::format(
             "the machine was overloaded: its processors were idle for {} % of the run, so slow "
             "nodes may have changed the result",
             idle * 100 / all));
     }
     if (loop_.left_out() < sim::Duration::seconds(1)) return;
-    findings_.notes.push_back(fmt::format(
+    notes_.push_back(fmt::format(
         "the machine was busy: the clock of the run left out {} in which the nodes went on",
         to_words(sim::Duration::seconds(loop_.left_out() / sim::Duration::seconds(1)))));
 }
@@ -363,78 +345,16 @@ std::vector<sim::Address> RealCluster::all_with(Service service) const {
     return all;
 }
 
-/// Returns the plan without the simulated default latency and scheduling, because a real machine
-/// has its own.
-Plan without_simulated_machine(Plan plan) {
-    if (plan.link.latency == sim::LinkProfile().latency) {
-        plan.link.latency = sim::LatencyDistribution::fixed(sim::Duration::zero());
-    }
-    plan.schedule = {};
-    return plan;
-}
-
-/// A worker of a hunt limits its files and its memory, and the nodes would inherit that. The usual
-/// limit on open files is too low, because the number of sockets grows with the square of the
-/// number of nodes.
-void lift_soft_limits() {
-    for (const auto resource : {RLIMIT_NOFILE, RLIMIT_FSIZE, RLIMIT_DATA}) {
-        rlimit limit{};
-        if (getrlimit(resource, &limit) != 0) continue;
-        limit.rlim_cur = limit.rlim_max;
-        setrlimit(resource, &limit);
-    }
-}
-
-sim::Result<RunResult, std::string> try_to_run(const Plan& plan, RunOptions options) {
-    const Clock clock = options.real_time ? Clock::kReal : Clock::kVirtual;
-    if (const auto refusals = refusals_of(plan, "", clock); !refusals.empty())
-        return sim::Failure(refusals.front().message);
-    if (const auto obstacle = options.real_time ? std::nullopt : supervisor::find_obstacle())
-        return sim::Failure("the plan needs virtual time, but Assize " + *obstacle);
-    lift_soft_limits();
-    const KafkaChoice choice = TRY(parse_kafka_choice(*plan.on));
-    const Distribution kafka = TRY(find_distribution(choice, plan.cluster));
-    PrivateFolder temporary;
-    if (options.nodes_folder.empty()) {
-        temporary = TRY(make_private_folder());
-        options.nodes_folder = *temporary;
-    }
-    const auto nodes = TRY(Nodes::prepare(kafka, plan.cluster, options.nodes_folder, {}, clock));
-
-    RunResult findings;
-    findings.target = {.version = kafka.version,
-                       .java = kafka.java_version,
-                       .has_virtual_time = !options.real_time};
-    const auto make = [&](sim::Simulation& simulation) -> ClusterResult {
-        auto made = std::make_unique<RealCluster>(simulation, plan, kafka, *nodes, findings);
-        TRY(made->open_proxy());
-        return made;
-    };
-    options.sees_nodes = false;
-    options.real_nodes =
-        RealNodes{options.real_time ? date_shift_of_now() : sim::Duration::zero(), make};
-    const std::int64_t cpu_ns_before = own_cpu_ns();
-    RunResult result = run(options.real_time ? without_simulated_machine(plan) : plan, options);
-    nodes->stop();
-    result.target = findings.target;
-    result.target->assize_cpu_ns = own_cpu_ns() - cpu_ns_before;
-    if (options.real_time) result.target->nodes_cpu_ns = nodes->cpu_time().nanoseconds();
-    // Two runs are the same only if the nodes made the same calls. That includes their logs.
-    result.trace_hash ^= findings.trace_hash;
-    std::ranges::move(findings.file_errors, std::back_inserter(result.file_errors));
-    std::ranges::move(findings.notes, std::back_inserter(result.notes));
-    std::ranges::move(notes_on_ignored_settings(plan, clock), std::back_inserter(result.notes));
-    return result;
-}
-
 }  // namespace
 
-RunResult run_on_kafka(const Plan& plan, RunOptions options) {
-    auto result = try_to_run(plan, std::move(options));
-    if (result) return std::move(*result);
-    RunResult failed;
-    failed.errors.push_back({result.error()});
-    return failed;
+ClusterResult make_real_cluster(sim::Simulation& simulation, const Plan& plan,
+                                const Distribution& distribution, Nodes& nodes, EventLoop& loop,
+                                supervisor::Supervisor* supervisor,
+                                std::vector<std::string>& notes) {
+    auto made = std::make_unique<RealCluster>(simulation, plan, distribution, nodes, loop,
+                                              supervisor, notes);
+    TRY(made->open_proxy());
+    return made;
 }
 
 }  // namespace assize::scenarios::real

@@ -1,7 +1,8 @@
 #pragma once
 
 #include "scenarios/plan/plan.h"
-#include "scenarios/run/run.h"
+#include "scenarios/real/nodes/nodes.h"
+#include "scenarios/target/cluster_under_test.h"
 
 namespace assize::scenarios::real {
 
@@ -11,14 +12,13 @@ namespace assize::scenarios::real {
 /// time.
 inline constexpr const char* kClockFile = "clock.txt";
 
-/// Runs a plan like scenarios::run(), but on the real Kafka that Plan::on names (see docs/adr/0022
-/// and 0024). The settings and logs of the nodes stay in RunOptions::nodes_folder. All nodes are
-/// stopped before the function returns.
-///
-/// The result has an error if Kafka or Java is missing, if real nodes do not support the plan (see
-/// refusals.h), or if the machine does not allow virtual time although it was asked for. If a node
-/// does not start, the error has the end of that node's log.
-/// Requires: No other simulation exists in this thread.
-RunResult run_on_kafka(const Plan& plan, RunOptions options);
+/// Creates the cluster of a plan from its prepared nodes. `supervisor` is null in real time. When
+/// the cluster is destroyed, it adds what it has noticed to `notes`.
+/// Fails: A port of the proxy cannot be opened.
+/// Requires: The arguments must outlive the result.
+ClusterResult make_real_cluster(sim::Simulation& simulation, const Plan& plan,
+                                const Distribution& distribution, Nodes& nodes, EventLoop& loop,
+                                supervisor::Supervisor* supervisor,
+                                std::vector<std::string>& notes);
 
 }  // namespace assize::scenarios::real

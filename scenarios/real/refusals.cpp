@@ -115,6 +115,29 @@ std::vector<SettingRow> impossible_settings(const Plan& plan) {
     };
 }
 
+std::vector<SettingRow> impossible_for_java(const Plan& plan, Clock clock) {
+    using enum model::PlantedBug;
+    constexpr model::PlantedBug kBugsOfClients[] = {
+        kFetchUnstableOffsets,     kOwnedPartitionsWithoutGeneration,
+        kNoCommitBeforeRevocation, kAutoCommitAhead,
+        kEpochOfDeletedTopic,      kEpochBumpAfterAppend,
+        kFailedSendIgnored};
+    const auto uses_zookeeper = [](const ConsumerPlan& each) {
+        return std::ranges::count(each.config, model::config::Settings::value_type(
+                                                   "offsets.storage", "zookeeper")) > 0;
+    };
+    return {
+        {clock == Clock::kReal, "real time", "they run only in virtual time"},
+        {std::ranges::count(kBugsOfClients, plan.cluster.bug) > 0, "a planted bug of a client",
+         "only the model has these"},
+        {is_secure(completed(plan.security, plan.cluster)), "TLS or SASL",
+         "they have no certificates and passwords"},
+        {std::ranges::any_of(plan.consumers, uses_zookeeper), "offsets.storage=zookeeper",
+         "Kafka 2.0 removed that consumer"},
+        {plan.app.has_value(), "[app]", "the application brings its own clients"},
+    };
+}
+
 template <class... Tuples>
 bool is_fact_in(std::string_view event) {
     const auto has_it = [event](const std::vector<sim::LegendEntry>& kinds) {
@@ -149,6 +172,20 @@ std::vector<FileError> refusals_of(const Plan& plan, std::string_view path, Cloc
                    fmt::format("the proxy cannot see {}; assize confirm replaces such a trigger",
                                pattern->event));
         }
+    }
+    return refusals;
+}
+
+std::vector<FileError> refusals_of_real_parts(const Plan& plan, std::string_view path,
+                                              Clock clock) {
+    std::vector<FileError> refusals;
+    if (plan.on) refusals = refusals_of(plan, path, clock);
+    if (!plan.clients) return refusals;
+    for (const auto& [is_set, name, reason] : impossible_for_java(plan, clock)) {
+        if (is_set)
+            refusals.push_back(
+                {std::string(path), 0, 0,
+                 fmt::format("{} cannot be given to the Java clients: {}", name, reason)});
     }
     return refusals;
 }

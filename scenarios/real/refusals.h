@@ -17,6 +17,9 @@ namespace assize::scenarios::real {
 /// errors about faults have a line number. The list is empty if the plan can run.
 std::vector<FileError> refusals_of(const Plan& plan, std::string_view path, Clock clock);
 
+/// Like refusals_of(), but for the real nodes and the real clients that the plan itself names.
+std::vector<FileError> refusals_of_real_parts(const Plan& plan, std::string_view path, Clock clock);
+
 /// Returns a note for each setting that real nodes ignore, because it configures the model's
 /// scheduling or hardware.
 std::vector<std::string> notes_on_ignored_settings(const Plan& plan, Clock clock);

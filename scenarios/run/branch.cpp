@@ -28,8 +28,8 @@ Plan before_branch_point(Plan plan) {
 }  // namespace
 
 bool can_branch(const Plan& trunk, const Plan& branch) {
-    // A forked process does not inherit the processes of real nodes.
-    return !trunk.on &&
+    // A forked process does not inherit real processes.
+    return !has_real_processes(trunk) &&
            FaultDriver::watches_answers(trunk) == FaultDriver::watches_answers(branch) &&
            before_branch_point(trunk) == before_branch_point(branch);
 }

@@ -134,8 +134,12 @@ void FinalRead::drop_finished_spans(sim::Fiber& fiber, model::client::Consumer& 
 // --- CommittedRead
 
 CommittedRead::CommittedRead(World& world)
-    : user_(world.partitions(), reader_config(world, model::config::IsolationLevel::kReadCommitted),
-            world.bootstrap()) {
+    : user_(world.partitions(),
+            {simulated_clients(),
+             world.bootstrap(),
+             {},
+             reader_config(world, model::config::IsolationLevel::kReadCommitted),
+             std::nullopt}) {
     world.add_helper(std::string(kCommittedReader),
                      [this](sim::Fiber& fiber) { user_.run(fiber); });
 }

@@ -110,7 +110,7 @@ bool is_empty_run(const Plan& plan, const RunResult& result) {
 RunResult (*runner_for_kafka)(const Plan&, RunOptions) = nullptr;
 
 sim::Duration date_shift_of(const RunOptions& options) {
-    if (options.real_nodes) return options.real_nodes->date_shift;
+    if (options.real) return options.real->date_shift;
     return options.external_clients ? options.external_clients->date_shift() : 0_s;
 }
 
@@ -269,8 +269,8 @@ bool Run::boot() {
             "assize hunt SCENARIO -- COMMAND");
         return false;
     }
-    ClusterResult made = options_.real_nodes ? options_.real_nodes->make(simulation_)
-                                             : make_model_cluster(simulation_, plan_);
+    ClusterResult made = options_.real ? options_.real->make_cluster(simulation_)
+                                       : make_model_cluster(simulation_, plan_);
     if (!made) {
         give_up(made.error());
         return false;
@@ -305,7 +305,8 @@ bool Run::warm_up() {
         prepare_faults();
         while (is_serving() && options_.external_clients->requests() == 0 && go_on(kStep)) continue;
     }
-    auto workload = Workloads::start(*world_);
+    auto workload =
+        Workloads::start(*world_, plan_.clients ? *options_.real->clients : simulated_clients());
     if (!workload) {
         give_up(workload.error());
         return false;
@@ -412,7 +413,7 @@ void Run::await_replication(const RecoveryCheck& recovery_check, sim::Instant he
     const auto awaits_no_follower = [](const auto& producer) { return producer.acks >= 0; };
     // We cannot see the log end offsets of real nodes. So wait for a fixed time, after which every
     // follower has either caught up or left the ISR.
-    if (options_.real_nodes && std::ranges::any_of(setup.producers, awaits_no_follower))
+    if (plan_.on && std::ranges::any_of(setup.producers, awaits_no_follower))
         go_on(healed_at + setup.cluster.replica_lag_time_max * 3 / 2 - simulation_.now());
     await(plan_.phases.healing.within,
           [&] { return recovery_check.is_whole() && recovery_check.is_all_readable(); });
@@ -566,10 +567,10 @@ void set_runner_for_kafka(RunResult (*runner)(const Plan&, RunOptions)) {
 }
 
 RunResult run(const Plan& plan, const RunOptions& options) {
-    if (plan.on && !options.real_nodes) {
+    if (has_real_processes(plan) && !options.real) {
         if (runner_for_kafka) return runner_for_kafka(plan, options);
         RunResult refused;
-        refused.errors.push_back({"this program cannot run a plan on " + *plan.on});
+        refused.errors.push_back({"this program cannot start Kafka's nodes or clients"});
         return refused;
     }
     return Run(plan, options).go();

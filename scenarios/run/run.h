@@ -23,6 +23,7 @@ class Simulation;
 
 namespace assize::scenarios {
 
+class ClientLibrary;
 class ClusterUnderTest;
 class ExternalClients;
 class World;
@@ -46,15 +47,16 @@ protected:
     ~RunSoFar() = default;
 };
 
-/// Real Kafka nodes that replace the model (see scenarios/real/).
-struct RealNodes {
+/// Real nodes or clients that replace the simulated ones (see scenarios/real/).
+struct RealProcesses {
     sim::Duration date_shift;  // The time from sim::kWallEpoch to the date at which the run starts.
     /// Creates the cluster and adds its hosts to the simulation, or returns an error message.
     std::function<sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>(sim::Simulation&)>
-        make;
+        make_cluster;
+    ClientLibrary* clients;  // Null if the clients are simulated.
 };
 
-/// The options of a run. Only `external_clients`, `sees_nodes`, `real_time`, `real_nodes` and
+/// The options of a run. Only `external_clients`, `sees_nodes`, `real_time`, `real` and
 /// `quiet_period` change the events of the run. The other options can at most stop the run early.
 struct RunOptions {
     std::string reproduce = {};  // The command that repeats this run, for messages.
@@ -88,12 +90,12 @@ struct RunOptions {
     /// If false, the checkers get only the events that are also visible with real nodes (see
     /// checkers/without_nodes.h).
     bool sees_nodes = true;
-    /// For a plan on real Kafka, the folder that keeps the logs and settings of the nodes. If it is
+    /// For a plan with real processes, the folder that keeps their logs and settings. If it is
     /// empty, a temporary folder is used.
     std::filesystem::path nodes_folder = {};
     bool real_time = false;  // True if real nodes do not run in virtual time.
-    std::optional<RealNodes> real_nodes = std::nullopt;  // Set by real::run_on_kafka().
-    bool strict = false;                                 // See Verdict::is_strict.
+    std::optional<RealProcesses> real = std::nullopt;  // Set by real::run_on_kafka().
+    bool strict = false;                               // See Verdict::is_strict.
     /// Additional time without faults before the final check. It must not change any result.
     sim::Duration quiet_period = sim::Duration::zero();
 };
@@ -162,7 +164,7 @@ ExitCode exit_code_of(const RunResult& result);
 /// Requires: No other simulation exists in this thread.
 RunResult run(const Plan& plan, const RunOptions& options = {});
 
-/// Sets the function to which run() passes the plans that name a real Kafka (Plan::on). It is not
+/// Sets the function to which run() passes the plans that have real processes. It is not
 /// called directly, because the program `assize-run` does not contain it (see docs/adr/0020).
 /// Without it, such a plan gets an error.
 void set_runner_for_kafka(RunResult (*runner)(const Plan&, RunOptions));

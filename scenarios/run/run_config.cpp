@@ -264,12 +264,13 @@ std::optional<checkers::NodeTimeouts> timeouts_of(const model::NodeConfig& node,
 }
 
 /// Returns true if the plan leaves the speed of all links, disks and processors at the defaults.
+/// The time that real clients need is never known.
 bool is_timing_known(const Plan& plan, const checkers::RunConfig& setup) {
     const auto is_fast = [](const model::NodeConfig& node) {
         return !node.bandwidth && node.start_up <= sim::Duration::milliseconds(500);
     };
     const auto is_unlimited = [](const auto& client) { return !client.host.bandwidth; };
-    return plan.link == sim::LinkProfile() && plan.rack_links.empty() &&
+    return !plan.clients && plan.link == sim::LinkProfile() && plan.rack_links.empty() &&
            std::ranges::all_of(plan.cluster.nodes, is_fast) &&
            std::ranges::all_of(setup.nodes, [](auto& node) { return node.timeouts.has_value(); }) &&
            std::ranges::all_of(setup.zookeepers, &checkers::ZooKeeperSetup::keeps_time) &&

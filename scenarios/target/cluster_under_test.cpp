@@ -11,12 +11,12 @@ namespace {
 
 class ModelUnderTest final : public ClusterUnderTest {
 public:
-    ModelUnderTest(sim::Simulation& simulation, const model::ClusterConfig& config,
+    ModelUnderTest(std::function<void(sim::Instant)> run_until, const model::ClusterConfig& config,
                    std::unique_ptr<model::Cluster> cluster)
-        : simulation_(simulation), config_(config), cluster_(std::move(cluster)) {}
+        : run_until_(std::move(run_until)), config_(config), cluster_(std::move(cluster)) {}
 
     model::Cluster* model_cluster() override { return cluster_.get(); }
-    void run_until(sim::Instant limit) override { simulation_.run_until(limit); }
+    void run_until(sim::Instant limit) override { run_until_(limit); }
 
     sim::Duration start() override {
         cluster_->start();
@@ -58,17 +58,20 @@ public:
     }
 
 private:
-    sim::Simulation& simulation_;
+    const std::function<void(sim::Instant)> run_until_;
     const model::ClusterConfig& config_;
     const std::unique_ptr<model::Cluster> cluster_;
 };
 
 }  // namespace
 
-ClusterResult make_model_cluster(sim::Simulation& simulation, const Plan& plan) {
+ClusterResult make_model_cluster(sim::Simulation& simulation, const Plan& plan,
+                                 std::function<void(sim::Instant)> run_until) {
+    if (!run_until) run_until = [&simulation](sim::Instant limit) { simulation.run_until(limit); };
     auto cluster = model::Cluster::make(simulation, secured_cluster(plan));
     if (!cluster) return sim::Failure(cluster.error().message);
-    return std::make_unique<ModelUnderTest>(simulation, plan.cluster, std::move(*cluster));
+    return std::make_unique<ModelUnderTest>(std::move(run_until), plan.cluster,
+                                            std::move(*cluster));
 }
 
 }  // namespace assize::scenarios

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -30,7 +31,7 @@ public:
 
     /// Returns null if the nodes are real.
     virtual model::Cluster* model_cluster() = 0;
-    /// Runs the simulation until `limit`. With real nodes, the simulation runs in real time.
+    /// Runs the simulation until `limit`. This also serves the real processes of the run.
     virtual void run_until(sim::Instant limit) = 0;
 
     // --- The first start.
@@ -78,9 +79,11 @@ public:
 
 using ClusterResult = sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>;
 
-/// Creates a simulated cluster and adds the hosts of its nodes to the simulation.
+/// Creates a simulated cluster and adds the hosts of its nodes to the simulation. If `run_until`
+/// is given, it is used instead of Simulation::run_until().
 /// Fails: The plan does not describe a valid cluster.
 /// Requires: The arguments must outlive the result.
-ClusterResult make_model_cluster(sim::Simulation& simulation, const Plan& plan);
+ClusterResult make_model_cluster(sim::Simulation& simulation, const Plan& plan,
+                                 std::function<void(sim::Instant)> run_until = {});
 
 }  // namespace assize::scenarios

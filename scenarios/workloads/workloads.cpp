@@ -14,17 +14,6 @@ namespace assize::scenarios {
 
 namespace {
 
-template <class Config>
-sim::Result<Config, std::string> config_of(const World& world, const std::string& client,
-                                           const std::string& user,
-                                           const model::config::Settings& settings) {
-    auto config = world.logins().config_of<Config>(user, settings);
-    if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
-    config->release = world.plan().cluster.release();
-    if constexpr (requires { config->interceptor; }) config->interceptor = world.external_clients();
-    return *config;
-}
-
 std::vector<model::TopicPartition> partitions_of(const World& world, const ConsumerPlan& plan) {
     std::vector<model::TopicPartition> some;
     for (const std::string& topic : plan.topics) {
@@ -59,8 +48,23 @@ model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::clien
 
 // --- Workloads
 
-sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& world) {
-    std::unique_ptr<Workloads> workload(new Workloads(world));
+template <class Config>
+sim::Result<ClientRecipe<Config>, std::string> Workloads::recipe_of(
+    const std::string& client, const std::string& user, model::config::Settings settings) const {
+    const model::ClusterConfig& cluster = world_.plan().cluster;
+    auto config = world_.logins().config_of<Config>(user, settings);
+    if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
+    config->release = cluster.release();
+    if constexpr (requires { config->interceptor; })
+        config->interceptor = world_.external_clients();
+    if constexpr (requires { config->bug; }) config->bug = cluster.bug;
+    return ClientRecipe<Config>{clients_, world_.bootstrap(), std::move(settings), *config,
+                                cluster.bug};
+}
+
+sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& world,
+                                                                      ClientLibrary& clients) {
+    std::unique_ptr<Workloads> workload(new Workloads(world, clients));
     if (!world.runs_own_clients()) return workload;
     for (const ConsumerPlan& plan : world.plan().consumers) {
         TRY(workload->add_consumer(plan));
@@ -84,17 +88,15 @@ sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& wor
 }
 
 Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
-    auto config = TRY(
-        config_of<model::config::ConsumerConfig>(world_, plan.name, plan.user, settings_of(plan)));
-    const auto bootstrap = world_.bootstrap();
+    const auto recipe =
+        TRY(recipe_of<model::config::ConsumerConfig>(plan.name, plan.user, settings_of(plan)));
     if (!plan.membership) {
         consumers_.push_back(
-            std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), config, bootstrap));
+            std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), recipe));
         add_client(plan.name, plan.host, *consumers_.back(), std::nullopt);
         return {};
     }
-    members_.push_back(std::make_unique<MemberWorkload>(
-        MemberWorkload::Setup{plan, config, bootstrap, world_.plan().cluster.bug}));
+    members_.push_back(std::make_unique<MemberWorkload>(plan, recipe));
     add_client(plan.name, plan.host, *members_.back(), plan.membership->joins);
     add_leave(*members_.back(), plan.membership->leaves);
     Group& group = groups_[plan.membership->group];
@@ -104,17 +106,14 @@ Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
 }
 
 Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
-    auto config = TRY(
-        config_of<model::config::ProducerConfig>(world_, plan.name, plan.user, settings_of(plan)));
-    const auto bootstrap = world_.bootstrap();
-    config.bug = world_.plan().cluster.bug;
+    const auto recipe =
+        TRY(recipe_of<model::config::ProducerConfig>(plan.name, plan.user, settings_of(plan)));
     const sim::Instant begin = world_.simulation().now();
     if (plan.transactions) {
         const ChosenAborts aborts(world_.plan().seed, plan.name, plan.transactions->abort_ratio);
-        producers_.push_back(
-            std::make_unique<TransactionalWorkload>(plan, config, bootstrap, begin, aborts));
+        producers_.push_back(std::make_unique<TransactionalWorkload>(plan, recipe, begin, aborts));
     } else {
-        producers_.push_back(std::make_unique<ProducerWorkload>(plan, config, bootstrap, begin));
+        producers_.push_back(std::make_unique<ProducerWorkload>(plan, recipe, begin));
     }
     add_client(plan.name, plan.host, *producers_.back(), plan.starts);
     return {};
@@ -125,18 +124,12 @@ Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
     group.is_of_pipeline = true;
     std::ranges::copy(plan.from, std::back_inserter(group.topics));
     for (const WorkerPlan& worker : workers_of(plan)) {
-        auto consumer = TRY(config_of<model::config::ConsumerConfig>(world_, worker.name, plan.user,
-                                                                     worker.consumer));
-        auto producer = TRY(config_of<model::config::ProducerConfig>(world_, worker.name, plan.user,
-                                                                     worker.producer));
-        producer.bug = world_.plan().cluster.bug;
+        auto consumer =
+            TRY(recipe_of<model::config::ConsumerConfig>(worker.name, plan.user, worker.consumer));
+        auto producer =
+            TRY(recipe_of<model::config::ProducerConfig>(worker.name, plan.user, worker.producer));
         workers_.push_back(std::make_unique<PipelineWorkload>(
-            plan, PipelineWorkload::Setup{.name = worker.name,
-                                          .consumer = consumer,
-                                          .producer = producer,
-                                          .bootstrap = world_.bootstrap(),
-                                          .bug = world_.plan().cluster.bug,
-                                          .seed = world_.plan().seed}));
+            plan, PipelineWorkload::Setup{worker.name, consumer, producer, world_.plan().seed}));
         group.members.push_back(workers_.back().get());
         add_client(worker.name, plan.host, *workers_.back(), worker.joins);
         add_leave(*workers_.back(), worker.leaves);

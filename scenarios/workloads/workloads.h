@@ -22,8 +22,9 @@ namespace assize::scenarios {
 class Workloads {
 public:
     /// Fails: The settings of a client are invalid.
-    /// Requires: `world` must outlive the result.
-    static sim::Result<std::unique_ptr<Workloads>, std::string> start(World& world);
+    /// Requires: The arguments must outlive the result.
+    static sim::Result<std::unique_ptr<Workloads>, std::string> start(World& world,
+                                                                      ClientLibrary& clients);
 
     /// Tells all producers to send no more records.
     void stop_sending();
@@ -56,8 +57,11 @@ private:
         std::function<void()> act;
     };
 
-    explicit Workloads(World& world) : world_(world) {}
+    Workloads(World& world, ClientLibrary& clients) : world_(world), clients_(clients) {}
 
+    template <class Config>
+    sim::Result<ClientRecipe<Config>, std::string> recipe_of(
+        const std::string& client, const std::string& user, model::config::Settings settings) const;
     using Status = sim::Result<void, std::string>;
     Status add_consumer(const ConsumerPlan& plan);
     Status add_producer(const ProducerPlan& plan);
@@ -69,6 +73,7 @@ private:
     static bool has_read(const Group& group, const Ends& ends);
 
     World& world_;
+    ClientLibrary& clients_;
     std::vector<Step>
         steps_;  // The steps run only after the settings of all clients have been validated.
     std::vector<std::unique_ptr<SendingWorkload>> producers_;

@@ -11,11 +11,8 @@
 #include "sim/simulation.h"
 
 namespace assize::model::client {
-namespace {
 
-/// Returns the outcome for a partition with this error. A coordinator that has just resigned may
-/// have written the offset.
-CommitOutcome outcome_of(wire::ErrorCode error) {
+CommitOutcome commit_outcome_of(wire::ErrorCode error) {
     switch (error) {
         case wire::ErrorCode::kNone: return CommitOutcome::kOk;
         case wire::ErrorCode::kRequestTimedOut:
@@ -24,8 +21,6 @@ CommitOutcome outcome_of(wire::ErrorCode error) {
         default: return CommitOutcome::kFail;
     }
 }
-
-}  // namespace
 
 OffsetCommits::OffsetCommits(const config::ConsumerConfig& config, Coordinator& coordinator,
                              Assignment& assignment, sim::TaskGroup& tasks, sim::Random random,
@@ -200,7 +195,8 @@ OffsetCommits::Result OffsetCommits::on_answer(Commit& commit,
             // A broker whose session ends during its write does not learn the result.
             const bool is_open = coordinator_.is_for_zookeeper() &&
                                  told.error_code == wire::ErrorCode::kUnknownServerError;
-            note(ended->second, is_open ? CommitOutcome::kUnknown : outcome_of(told.error_code),
+            note(ended->second,
+                 is_open ? CommitOutcome::kUnknown : commit_outcome_of(told.error_code),
                  told.error_code);
             if (first_error == wire::ErrorCode::kNone) first_error = told.error_code;
         }

@@ -27,6 +27,10 @@
 
 namespace assize::model::client {
 
+/// Returns the outcome for a partition with this error. A coordinator that has just resigned may
+/// have written the offset.
+CommitOutcome commit_outcome_of(wire::ErrorCode error);
+
 /// Commits offsets for a consumer's group: on request of the application, and automatically.
 /// Invariant: callbacks of asynchronous commits are called in the order of the commits, and before
 /// a later synchronous commit returns.

@@ -52,7 +52,7 @@ void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& opt
     const auto copy_plan = [&](std::uint64_t index) { return *plans[index]; };
     RunPlansOptions scaled = options;
     if (const auto real =
-            std::ranges::find_if(plans, [](const Plan* each) { return each->on.has_value(); });
+            std::ranges::find_if(plans, [](const Plan* each) { return has_real_processes(*each); });
         real != plans.end())
         scaled.wall_seconds *= slowness_of(**real);
     run_in_workers(plans.size(), copy_plan, start_for(plans, options.workers), scaled, on_outcome);

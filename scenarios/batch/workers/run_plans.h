@@ -14,7 +14,7 @@ namespace assize::scenarios {
 /// Returns the factor by which default limits of real time grow for the plan. A run on real Kafka
 /// takes far longer than a simulated run.
 inline int slowness_of(const Plan& plan) {
-    return plan.on ? 30 : 1;
+    return has_real_processes(plan) ? 30 : 1;
 }
 
 struct RunPlansOptions {

@@ -80,8 +80,13 @@ sim::Result<Distribution, std::string> find_java() {
         java->string(), answer->exit_status));
 }
 
-sim::Result<void, std::string> check_release(const Distribution& found,
+sim::Result<void, std::string> check_release(const Distribution& found, const KafkaChoice& choice,
                                              const model::ClusterConfig& cluster) {
+    if (choice.is_for_clients) {
+        if (found.is_at_least(3, 0)) return {};
+        return sim::Failure(
+            fmt::format("the Java clients {} are too old: use 3.0 or later", found.version));
+    }
     if (cluster.zookeepers > 0 && found.is_at_least(4, 0)) {
         return sim::Failure(
             fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
@@ -98,10 +103,10 @@ sim::Result<void, std::string> check_release(const Distribution& found,
     return {};
 }
 
-sim::Result<void, std::string> check_versions(const Distribution& found,
+sim::Result<void, std::string> check_versions(const Distribution& found, const KafkaChoice& choice,
                                               const model::ClusterConfig& cluster) {
-    TRY(check_release(found, cluster));
-    const int needed = found.is_at_least(4, 0) ? 17 : 11;
+    TRY(check_release(found, choice, cluster));
+    const int needed = choice.is_for_clients || found.is_at_least(4, 0) ? 17 : 11;
     if (found.java_release() >= needed) return {};
     return sim::Failure(fmt::format(
         "Java is too old: Kafka {} needs Java {} or later, and {} is Java {}. JAVA_HOME can name "
@@ -175,18 +180,22 @@ std::filesystem::path derived_folder_of(const Distribution& found) {
 
 }  // namespace
 
-sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text) {
-    constexpr std::string_view kPrefix = "kafka:";
-    if (!text.starts_with(kPrefix) || text == kPrefix) {
+sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text,
+                                                         bool is_for_clients) {
+    KafkaChoice choice{.is_for_clients = is_for_clients};
+    const std::string prefix = to_string(choice);
+    if (!text.starts_with(prefix) || text == prefix) {
         return sim::Failure(fmt::format(
-            "expected kafka:VERSION, such as kafka:4.4.0, or kafka:FOLDER, but got `{}`", text));
+            "expected {0}VERSION, such as {0}4.4.0, or {0}FOLDER, but got `{1}`", prefix, text));
     }
-    const std::string rest(text.substr(kPrefix.size()));
-    return is_version_of_kafka(rest) ? KafkaChoice{.version = rest} : KafkaChoice{.folder = rest};
+    const std::string rest(text.substr(prefix.size()));
+    if (is_version_of_kafka(rest)) choice.version = rest;
+    if (choice.version.empty()) choice.folder = rest;
+    return choice;
 }
 
 std::string to_string(const KafkaChoice& choice) {
-    return "kafka:" + choice.version + choice.folder.string();
+    return (choice.is_for_clients ? "java:" : "kafka:") + choice.version + choice.folder.string();
 }
 
 KafkaChoice default_kafka_for(const model::ClusterConfig& cluster) {
@@ -211,7 +220,7 @@ bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& clus
         if (!std::filesystem::is_directory(choice.folder, ignored)) return true;
         release.version = version_of_jars(jars_in(choice.folder)).value_or("");
     }
-    return !release.version.empty() && !check_release(release, cluster);
+    return !release.version.empty() && !check_release(release, choice, cluster);
 }
 
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
@@ -222,7 +231,7 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     if (folder.empty()) {
         found.version = choice.version;
         folder = cache_folder() / ("jars-" + choice.version);
-        TRY(check_versions(found, cluster));
+        TRY(check_versions(found, choice, cluster));
         TRY(make_once(folder, [&](const std::filesystem::path& part) {
             if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
             return fetch_jars(choice.version, part);
@@ -238,7 +247,7 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     }
     found.version = *version;
     found.derived = derived_folder_of(found);
-    return check_versions(found, cluster).map([&] { return found; });
+    return check_versions(found, choice, cluster).map([&] { return found; });
 }
 
 std::filesystem::path cache_folder() {

@@ -11,17 +11,19 @@
 
 namespace assize::scenarios::real {
 
-/// The value of `--on`. Exactly one of the two members is set.
+/// The value of `--on` or of `--clients`. Exactly one of `version` and `folder` is set.
 struct KafkaChoice {
     std::string version = {};           // A release in Maven Central, such as "4.4.0".
     std::filesystem::path folder = {};  // An unpacked distribution with libs/, or a folder of jars.
+    bool is_for_clients = false;
 
     bool operator==(const KafkaChoice&) const = default;
 };
 
-/// Parses "kafka:4.4.0" or "kafka:FOLDER". Does not access any file.
-/// Fails: The text has neither form. The message lists the allowed forms.
-sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text);
+/// Parses "kafka:4.4.0" or "kafka:FOLDER". For clients, the prefix is "java:". Does not access any
+/// file. Fails: The text has neither form. The message lists the allowed forms.
+sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text,
+                                                         bool is_for_clients = false);
 /// Returns the text that parse_kafka_choice() reads.
 std::string to_string(const KafkaChoice& choice);
 /// Returns the Kafka release that the model follows for this cluster. That is 3.9.2 with ZooKeeper,
@@ -51,7 +53,7 @@ using Progress = std::function<void(const std::string&)>;
 /// this function at the same time.
 /// Fails: Java is missing or too old, the download fails, or the folder has no jars. The message
 /// says what to do instead. The function also fails if the release does not suit `cluster`.
-/// ZooKeeper needs Kafka 3.9, and KRaft needs 4.1 or later.
+/// ZooKeeper needs Kafka 3.9, and KRaft needs 4.1 or later. Clients need 3.0 or later.
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress = {});

@@ -31,6 +31,52 @@ std::vector<std::string> java_command(const Distribution& distribution,
     return command;
 }
 
+supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::path& folder,
+                            const std::filesystem::path& archive, Clock clock,
+                            const std::filesystem::path& own_jar) {
+    supervisor::Sandbox jvm{.command = {}, .environment = {"LC_ALL=C.UTF-8"}};
+    const auto shown = [&](const std::string& name, const std::filesystem::path& real) {
+        jvm.mounts[name] = real;
+        return clock == Clock::kReal ? real
+                                     : std::filesystem::path(supervisor::kMountFolder) / name;
+    };
+    jvm.working_folder = shown("nodes", folder);
+    const auto jars = shown("kafka", distribution.jars.front().parent_path());
+    for (std::filesystem::path& jar : distribution.jars) jar = jars / jar.filename();
+    if (!own_jar.empty()) distribution.jars.push_back(shown(own_jar.filename(), own_jar));
+    std::error_code ignored;
+    std::vector<std::string> options;
+    if (archive.empty()) options = {fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses)};
+    if (std::filesystem::exists(archive, ignored))
+        options = {"-XX:SharedArchiveFile=" + shown("classes.jsa", archive).string()};
+    if (clock == Clock::kVirtual) {
+        // A JVM on one processor needs no second compiler thread, and no limits of a container.
+        options.insert(options.end(), {"-XX:-UseContainerSupport", "-XX:CICompilerCount=1",
+                                       "-XX:-UseDynamicNumberOfCompilerThreads"});
+        // The compression libraries unpack their native code. In the shared /tmp, two runs with the
+        // same seed would choose the same name for it.
+        options.push_back(fmt::format("-Djava.io.tmpdir={}", supervisor::kMountFolder));
+        distribution.java = std::filesystem::canonical(distribution.java, ignored);
+    }
+    jvm.command = java_command(distribution, options);
+    return jvm;
+}
+
+sim::Result<void, std::string> run_alone(const PrivateFolder& sockets, const SupervisedBody& body,
+                                         int expected) {
+    sim::Simulation simulation({});
+    EventLoop loop(simulation, Clock::kVirtual);
+    supervisor::Supervisor supervisor(loop, {.sockets = sockets});
+    sim::Result<int, std::string> status = sim::Failure(std::string("did not stop"));
+    simulation.add_host({.name = "jvm"}).start("jvm", [&](sim::Fiber& fiber) {
+        status = body(fiber, supervisor);
+    });
+    loop.run_until(simulation.now() + sim::Duration::seconds(120));
+    simulation.end();
+    if (TRY(status) == expected) return {};
+    return sim::Failure(fmt::format("ended with status {}", *status));
+}
+
 ChildOptions logging_to(const std::filesystem::path& log) {
     return {.file = log.string(),
             .appends = true,

@@ -1,11 +1,13 @@
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
 #include "scenarios/os/subprocess.h"
 #include "scenarios/real/nodes/distribution.h"
+#include "scenarios/supervisor/supervisor.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::real {
@@ -19,6 +21,26 @@ inline const std::vector<std::string> kJavaOptionVariables{"JAVA_TOOL_OPTIONS", 
 /// `arguments` contains additional JVM options, the main class and its arguments.
 std::vector<std::string> java_command(const Distribution& distribution,
                                       const std::vector<std::string>& arguments);
+
+inline constexpr std::string_view kArchiveOfClasses = "classes.jsa";
+
+/// Returns a JVM that runs in `folder`, without its main class. It uses the class archive
+/// `archive`. If that path is empty, the JVM writes an archive to `folder` when it exits. `own_jar`
+/// is added to the class path. In virtual time, the JVM sees its files under the same paths on
+/// every machine, because the paths appear in its log and influence the order of its hash tables.
+supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::path& folder,
+                            const std::filesystem::path& archive, Clock clock,
+                            const std::filesystem::path& own_jar = {});
+
+/// Runs a program, and returns its exit status (see supervisor::Program::run()).
+using SupervisedBody =
+    std::function<sim::Result<int, std::string>(sim::Fiber&, supervisor::Supervisor&)>;
+/// Calls `body` in a simulation of its own, for at most two minutes of virtual time.
+/// Fails: The body fails, does not return in time, or returns another status than `expected`.
+/// Requires: No simulation exists in this thread.
+sim::Result<void, std::string> run_alone(const PrivateFolder& sockets, const SupervisedBody& body,
+                                         int expected);
+
 /// Returns the options for a JVM that appends its output to `log`. The JVM's working directory is
 /// the folder of `log`.
 ChildOptions logging_to(const std::filesystem::path& log);

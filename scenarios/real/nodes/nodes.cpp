@@ -22,8 +22,6 @@
 namespace assize::scenarios::real {
 namespace {
 
-constexpr std::string_view kArchiveOfClasses = "classes.jsa";
-
 sim::Duration cpu_time_of_ended_children() {
     rusage usage{};
     getrusage(RUSAGE_CHILDREN, &usage);
@@ -34,51 +32,6 @@ sim::Duration cpu_time_of_ended_children() {
 /// Waits until the JVM has ended or `is_done` returns true, for two minutes at most.
 void await_jvm(NodeProcess& jvm, const std::function<bool()>& is_done) {
     for (int i = 0; i < 1200 && jvm.is_running() && !is_done(); ++i) poll(nullptr, 0, 100);
-}
-
-/// Returns the command of a node's JVM, without the node's own arguments. `archive` is as for
-/// Nodes::make(). In virtual time, the JVM sees its files under the same paths on every machine,
-/// because the paths appear in its log and influence the order of its hash tables.
-supervisor::Sandbox jvm_for(Distribution distribution, const std::filesystem::path& folder,
-                            const std::filesystem::path& archive, Clock clock) {
-    supervisor::Sandbox jvm{.command = {}, .environment = {"LC_ALL=C.UTF-8"}};
-    const auto shown = [&](const std::string& name, const std::filesystem::path& real) {
-        jvm.mounts[name] = real;
-        return clock == Clock::kReal ? real
-                                     : std::filesystem::path(supervisor::kMountFolder) / name;
-    };
-    jvm.working_folder = shown("nodes", folder);
-    const auto jars = shown("kafka", distribution.jars.front().parent_path());
-    for (std::filesystem::path& jar : distribution.jars) jar = jars / jar.filename();
-    std::error_code ignored;
-    std::vector<std::string> options;
-    if (archive.empty()) options = {fmt::format("-XX:ArchiveClassesAtExit={}", kArchiveOfClasses)};
-    if (std::filesystem::exists(archive, ignored))
-        options = {"-XX:SharedArchiveFile=" + shown("classes.jsa", archive).string()};
-    if (clock == Clock::kVirtual) {
-        // A JVM on one processor needs no second compiler thread, and no limits of a container.
-        options.insert(options.end(), {"-XX:-UseContainerSupport", "-XX:CICompilerCount=1",
-                                       "-XX:-UseDynamicNumberOfCompilerThreads"});
-        distribution.java = std::filesystem::canonical(distribution.java, ignored);
-    }
-    jvm.command = java_command(distribution, options);
-    return jvm;
-}
-
-/// Runs a node alone in virtual time, and shuts it down in an orderly way.
-sim::Result<void, std::string> start_and_stop(NodeProcess& jvm, const Addresses& addresses) {
-    sim::Simulation simulation({});
-    EventLoop loop(simulation, Clock::kVirtual);
-    supervisor::Supervisor supervisor(loop, {.sockets = addresses.folder()});
-    sim::Result<int, std::string> status = sim::Failure(std::string("the node did not stop"));
-    simulation.add_host({.name = "node"}).start("node", [&](sim::Fiber& fiber) {
-        status = jvm.run(fiber, supervisor);
-    });
-    loop.run_until(simulation.now() + sim::Duration::seconds(10));
-    jvm.terminate();
-    loop.run_until(simulation.now() + sim::Duration::seconds(120));
-    simulation.end();
-    return status.map([](int) {});
 }
 
 }  // namespace
@@ -230,7 +183,16 @@ sim::Result<void, std::string> Nodes::archive_classes(const Distribution& distri
     // There is no proxy, so the node must reach itself directly.
     const std::string hosts = nodes->addresses().own_address("broker-1") + " broker-1\n";
     TRY(write_whole_file(folder / "broker-1.hosts", hosts));
-    if (clock == Clock::kVirtual) return start_and_stop(jvm, nodes->addresses());
+    if (clock == Clock::kVirtual) {
+        const auto start_and_stop = [&](sim::Fiber& fiber, supervisor::Supervisor& supervisor) {
+            fiber.spawn([&](sim::Fiber& own) {
+                own.sleep(sim::Duration::seconds(10));
+                jvm.terminate();
+            });
+            return jvm.run(fiber, supervisor);
+        };
+        return run_alone(nodes->addresses().folder(), start_and_stop, 128 + SIGTERM);
+    }
     TRY(jvm.start());
     await_jvm(jvm, [&] {
         return read_whole_file(jvm.log()).value_or("").find("Kafka Server started") !=

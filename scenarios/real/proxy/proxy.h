@@ -10,9 +10,8 @@
 
 #include "model/facts/rpc.h"
 #include "model/zookeeper/jute.h"
-#include "scenarios/os/listening_port.h"
 #include "scenarios/real/nodes/addresses.h"
-#include "scenarios/real/proxy/real_socket.h"
+#include "scenarios/real/proxy/exit.h"
 #include "sim/network/address.h"
 
 namespace assize::scenarios::real {
@@ -24,11 +23,6 @@ inline constexpr std::array<std::string_view, 2> kFactsOfProxy = {model::Message
 
 /// Puts each real node behind a simulated process, so that all traffic of the nodes passes through
 /// the simulated network. relay.h describes how one connection is handled.
-///
-/// Departs: When a node opens a connection, the attempt succeeds immediately. This is because the
-/// node really connects to the proxy. If the simulated network then refuses the connection, the
-/// node gets a reset. If the simulated attempt gets no response, the node gets a reset after 10 s,
-/// which is Kafka's default timeout.
 class Proxy {
 public:
     /// Listens on the real ports through which the nodes reach each other.
@@ -52,24 +46,13 @@ public:
     std::optional<model::zookeeper::ConnectResponse> session_of(const std::string& broker) const;
 
 private:
-    /// A real port of the proxy that represents one service of `target`. Only `source` connects to
-    /// it.
-    struct Exit {
-        std::string source;
-        std::string target;
-        Service service;
-        serve::ListeningPort port;
-        std::unique_ptr<EventLoop::Watch> watch;  // Kept across restarts of the node.
-    };
-
     Proxy(EventLoop& loop, const Addresses& addresses) : loop_(loop), addresses_(addresses) {}
     void accept_simulated(sim::Fiber& fiber, const std::string& node, Service service);
-    void accept_real(sim::Fiber& fiber, Exit& exit);
-    void forward(sim::Fiber& fiber, const Exit& exit, OwnedDescriptor accepted);
 
     EventLoop& loop_;
     const Addresses& addresses_;
-    std::vector<Exit> exits_;
+    /// The ports to which each node connects. They are kept across restarts of the node.
+    std::map<std::string, std::vector<std::pair<Service, std::shared_ptr<Exit>>>> exits_;
     std::map<std::string, model::zookeeper::ConnectResponse> sessions_;  // By broker.
 };
 

@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <deque>
 #include <limits>
+#include <map>
 #include <optional>
 #include <utility>
 
@@ -119,20 +120,29 @@ class RelayedMessages {
 public:
     explicit RelayedMessages(sim::HostId peer) : peer_(peer) {}
 
-    std::optional<model::rpc::Message> on_request(std::span<const std::byte> frame);
+    std::optional<model::rpc::Message> on_request(std::span<const std::byte> frame,
+                                                  const RelayTaps& taps);
     std::optional<model::rpc::Message> on_response(std::span<const std::byte> frame,
                                                    ErrorOfResponse error);
+    /// Called when the real process can no longer get a response.
+    void on_end() {
+        for (const auto& each : std::exchange(watched_, {})) each.second({});
+    }
 
 private:
     sim::HostId peer_;
     std::deque<model::wire::RequestPeek> unanswered_;  // Oldest first.
+    std::map<std::int32_t, OnResponse> watched_;       // By correlation id.
 };
 
-std::optional<model::rpc::Message> RelayedMessages::on_request(std::span<const std::byte> frame) {
+std::optional<model::rpc::Message> RelayedMessages::on_request(std::span<const std::byte> frame,
+                                                               const RelayTaps& taps) {
     const auto asked = wire::peek_request(frame);
     if (!asked || !is_whole_frame(frame)) return std::nullopt;
     if (unanswered_.size() == kUnansweredMax) unanswered_.pop_front();
     unanswered_.push_back(*asked);
+    if (OnResponse then = taps.on_request ? taps.on_request(frame) : nullptr)
+        watched_[asked->correlation_id] = std::move(then);
     return model::rpc::Message{asked->api_key, model::MessageSide::kRequest, peer_,
                                asked->correlation_id, frame.size()};
 }
@@ -145,6 +155,7 @@ std::optional<model::rpc::Message> RelayedMessages::on_response(std::span<const 
     if (found == unanswered_.end()) return std::nullopt;
     const wire::RequestPeek asked = *found;
     unanswered_.erase(unanswered_.begin(), found + 1);
+    if (const auto watched = watched_.extract(*id)) watched.mapped()(frame);
     return model::rpc::Message{
         asked.api_key,
         model::MessageSide::kResponse,
@@ -162,7 +173,7 @@ struct RelayDirections {
     RealSocket& node;
     sim::Connection& connection;
     Relayed kind;
-    std::function<void(std::span<const std::byte>)> on_first_frame;
+    RelayTaps taps;
     RelayedMessages messages;
 
     sim::NetworkError from_node(sim::Fiber& fiber) {
@@ -173,7 +184,7 @@ struct RelayDirections {
                 return frame.error();
             }
             std::optional<model::rpc::Message> message;
-            if (kind == Relayed::kKafkaClient) message = messages.on_request(*frame);
+            if (kind == Relayed::kKafkaClient) message = messages.on_request(*frame, taps);
             if (kind == Relayed::kKafkaServer)
                 message = messages.on_response(*frame, ErrorOfResponse::kRead);
             const auto sent = connection.send(fiber, std::move(*frame));
@@ -189,9 +200,9 @@ struct RelayDirections {
                 if (frame.error() == sim::NetworkError::kEnd) node.shutdown_send();
                 return frame.error();
             }
-            if (on_first_frame) std::exchange(on_first_frame, nullptr)(*frame);
+            if (taps.on_first_frame) std::exchange(taps.on_first_frame, nullptr)(*frame);
             std::optional<model::rpc::Message> message;
-            if (kind == Relayed::kKafkaServer) message = messages.on_request(*frame);
+            if (kind == Relayed::kKafkaServer) message = messages.on_request(*frame, taps);
             if (kind == Relayed::kKafkaClient)
                 message = messages.on_response(*frame, ErrorOfResponse::kSkipped);
             if (message) emit_received(fiber.incarnation(), *message, connection.last_received());
@@ -203,8 +214,8 @@ struct RelayDirections {
 }  // namespace
 
 void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Relayed kind,
-           std::function<void(std::span<const std::byte>)> on_first_frame) {
-    RelayDirections directions{node, connection, kind, std::move(on_first_frame),
+           RelayTaps taps) {
+    RelayDirections directions{node, connection, kind, std::move(taps),
                                RelayedMessages(connection.remote().host)};
     int open = 2;
     bool is_broken = false;
@@ -213,6 +224,7 @@ void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Rel
     for (const auto pass : {&RelayDirections::from_node, &RelayDirections::to_node}) {
         fibers.spawn([&, pass](sim::Fiber& own) {
             if ((directions.*pass)(own) != sim::NetworkError::kEnd) is_broken = true;
+            directions.messages.on_end();
             open -= 1;
             changed.notify_one();
         });

@@ -17,15 +17,35 @@ enum class Relayed : std::uint8_t {
     kBytes,
 };
 
+inline bool is_within_ensemble(Service service) {
+    return service == Service::kZooKeeperQuorum || service == Service::kZooKeeperElection;
+}
+
+/// Returns how a service is relayed. `with_kafka` is the role of the process in Kafka's protocol.
+inline Relayed relayed_as(Service service, Relayed with_kafka) {
+    if (is_within_ensemble(service)) return Relayed::kBytes;
+    return service == Service::kZooKeeperClient ? Relayed::kFrames : with_kafka;
+}
+
+/// Receives the frame of a response. The frame is empty if the connection has ended first.
+using OnResponse = std::function<void(std::span<const std::byte>)>;
+
+/// Functions that look at the frames of a connection. Each of them may be empty.
+struct RelayTaps {
+    /// Receives the first frame that is sent to the real process.
+    std::function<void(std::span<const std::byte>)> on_first_frame = {};
+    /// Receives each whole request of a Kafka client. The result may be empty.
+    std::function<OnResponse(std::span<const std::byte>)> on_request = {};
+};
+
 /// Relays bytes in both directions between a real node and a simulated connection, until both
 /// streams have ended or one of them is broken. The end of a stream and a reset are also relayed.
 ///
 /// Each frame from the node becomes one simulated frame. The relay changes no bytes, so even a
 /// wrong size prefix reaches the receiver. Each direction buffers one frame, and reads no more
 /// until that frame has been accepted. For Kafka's messages, the relay emits the same events as a
-/// simulated node. If `on_first_frame` is set, it is called with the first frame that is sent to
-/// the node.
+/// simulated node.
 void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Relayed kind,
-           std::function<void(std::span<const std::byte>)> on_first_frame = {});
+           RelayTaps taps = {});
 
 }  // namespace assize::scenarios::real

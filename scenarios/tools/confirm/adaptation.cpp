@@ -113,7 +113,7 @@ std::optional<Control> control_for(const Plan& plan, const Anomaly& anomaly) {
 
 sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, Clock clock,
                                         std::string_view caveat) {
-    plan.on.reset();
+    plan.on = plan.clients = std::nullopt;
     if (auto refusals = lasting_refusals(plan, path, clock); !refusals.empty())
         return sim::Failure(Obstacle{Obstacle::Kind::kRefused, std::move(refusals)});
     if (caveat.empty() && !plan.expected_caveats.empty()) caveat = plan.expected_caveats.front();

@@ -126,14 +126,6 @@ void say_if_real_run(const std::string& folder, const CommonOptions& common) {
             run ? violations_in_words(run->summary.verdict, "it violated") : "it had no verdict"));
 }
 
-/// Returns the value of --on with its path made absolute, so that it works in any folder.
-/// Requires: `on` is valid.
-std::string absolute_target(const std::string& on) {
-    real::KafkaChoice choice = *real::parse_kafka_choice(on);
-    if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
-    return to_string(choice);
-}
-
 /// If `on` is empty, sets it to the Kafka that the plan names, or to the default for the plan.
 sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock, std::string& on) {
     std::error_code ignored;
@@ -277,7 +269,7 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
             fmt::format("assize confirm {}{}{} --on {} --attempts {}{}", for_shell(options.path),
                         options.seed.empty() ? "" : " --seed " + options.seed, set_options(*choice),
                         for_shell(on), options.attempts, options.real_time ? " --real-time" : ""),
-        .on = absolute_target(on),
+        .on = on,
         .clock = clock,
         .folder =
             std::filesystem::path(options.out) / ("confirm-" + run_name(plan.scenario, plan.seed)),

@@ -28,9 +28,10 @@ bool commits_offsets_by_topic_id(const Plan& plan) {
 
 }  // namespace
 
-sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, const Plan& plan,
-                                                      const CommonOptions& common) {
-    const auto choice = TRY(real::parse_kafka_choice(on).map_error(bad_usage));
+sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Plan& plan,
+                                                      const CommonOptions& common,
+                                                      bool is_for_clients) {
+    auto choice = TRY(real::parse_kafka_choice(on, is_for_clients).map_error(bad_usage));
     auto found = real::find_distribution(choice, plan.cluster,
                                          [&](const std::string& step) { say_step(common, step); });
     if (!found) {
@@ -38,11 +39,14 @@ sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, con
             real::is_wrong_choice(choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kInternal;
         return sim::Failure(LoadError{code, found.error()});
     }
-    if (!found->is_at_least(4, 4) && commits_offsets_by_topic_id(plan)) {
+    if (!is_for_clients && !plan.clients && !found->is_at_least(4, 4) &&
+        commits_offsets_by_topic_id(plan)) {
         return sim::Failure(bad_input(
             "a pipeline sends TxnOffsetCommit in version 6, which needs Kafka 4.4: use that, or "
             "set \"transaction.version\" = 1 in [cluster.features]"));
     }
+    if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
+    on = to_string(choice);
     return std::move(*found);
 }
 
@@ -59,15 +63,16 @@ Clock choose_clock(bool real_time) {
 
 sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
                                               const CommonOptions& common) {
-    auto choice = TRY(real::parse_kafka_choice(*plan.on).map_error(bad_usage));
     const Clock clock = choose_clock(real_time);
     real_time = clock == Clock::kReal;
-    if (const auto refusals = real::refusals_of(plan, path, clock); !refusals.empty())
+    if (const auto refusals = real::refusals_of_real_parts(plan, path, clock); !refusals.empty())
         return sim::Failure(bad_input(to_string(refusals)));
-    const auto kafka = TRY(find_kafka(*plan.on, plan, common));
-    if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
-    plan.on = to_string(choice);
-    say_step(common, fmt::format("starting Kafka {} in {} time", kafka.version,
+    std::vector<std::string> parts;
+    if (plan.on) parts.push_back("Kafka " + TRY(find_kafka(*plan.on, plan, common)).version);
+    if (plan.clients)
+        parts.push_back("the Java clients " +
+                        TRY(find_kafka(*plan.clients, plan, common, true)).version);
+    say_step(common, fmt::format("starting {} in {} time", fmt::join(parts, " and "),
                                  real_time ? "real" : "virtual"));
     return {};
 }

@@ -11,12 +11,13 @@
 
 namespace assize::scenarios {
 
-/// Finds Java and the Kafka distribution that `on` names. Prints a message before it downloads
-/// anything.
-/// Fails: the code is kUsage if `on` is invalid, and kInternal if Java, Maven or the jars are
-/// missing.
-sim::Result<real::Distribution, LoadError> find_kafka(const std::string& on, const Plan& plan,
-                                                      const CommonOptions& common);
+/// Finds Java and the Kafka distribution that `on` names, which is the value of --on or, with
+/// `is_for_clients`, of --clients. If `on` names a folder, makes it absolute. Prints a message
+/// before it downloads anything. Fails: the code is kUsage if `on` is invalid, and kInternal if
+/// Java, Maven or the jars are missing.
+sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Plan& plan,
+                                                      const CommonOptions& common,
+                                                      bool is_for_clients = false);
 
 /// Returns the clock for runs on real Kafka. If the machine does not allow virtual time, prints the
 /// reason and returns Clock::kReal.

@@ -273,8 +273,9 @@ ExitCode run_why(const WhyOptions& command, const CommonOptions& common) {
         return print_error(ExitCode::kUsage,
                            fmt::format("{} has no failure to explain", run->path));
     }
-    ExplainOptions options{.workers = command.workers,
-                           .futures = command.futures.value_or(run->plan.on ? 0 : 8)};
+    ExplainOptions options{
+        .workers = command.workers,
+        .futures = command.futures.value_or(has_real_processes(run->plan) ? 0 : 8)};
     if (property->promise != checkers::Promise::kPromised || property->caveat) {
         options.judged = Judged::kAll;
     }

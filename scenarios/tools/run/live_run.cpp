@@ -217,7 +217,7 @@ LiveRun run_live(const Plan& plan, const LiveOptions& options, const CommonOptio
         of_files.file_errors.push_back(origin.error());
         origin = reports::EventLog::Origin{};
     }
-    if (plan.on) live_run.nodes_folder = folder_for_nodes(options);
+    if (has_real_processes(plan)) live_run.nodes_folder = folder_for_nodes(options);
     ProgressLine progress(common, fmt::format("running {}", plan.scenario));
     RunOptions run_options{.reproduce = options.reproduce,
                            .trace_file = origin->file.string(),

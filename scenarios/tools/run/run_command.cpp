@@ -33,12 +33,14 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
     StepTimer phases(common.verbose);
     std::string reproduce = command_for(choice, plan.seed);
     if (options.on) reproduce += " --on " + for_shell(*options.on);
+    if (options.clients) reproduce += " --clients " + for_shell(*options.clients);
     if (options.real_time) reproduce += " --real-time";
     if (options.clients_only) reproduce += " --clients-only";
-    const std::string name = run_name(plan.scenario, plan.seed) + (plan.on ? "-kafka" : "");
+    const std::string name = run_name(plan.scenario, plan.seed) + (plan.on ? "-kafka" : "") +
+                             (plan.clients ? "-java" : "");
     // Lock the folder, because real nodes store their data in it while they run.
     sim::Result<OwnedDescriptor, std::string> lock = OwnedDescriptor();
-    if (plan.on) lock = lock_folder(std::filesystem::path(options.out) / name);
+    if (has_real_processes(plan)) lock = lock_folder(std::filesystem::path(options.out) / name);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     auto folder = RunFolder::create(options.out, name);
     if (!folder) return print_error(ExitCode::kCannotWrite, folder.error());
@@ -93,16 +95,18 @@ ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& com
     auto plan = load_plan(*choice);
     if (!plan) return print_error(plan.error());
     if (options.on) plan->on = options.on == "model" ? std::nullopt : options.on;
+    if (options.clients)
+        plan->clients = options.clients == "model" ? std::nullopt : options.clients;
     if (!plan->on && options.real_time)
         return print_error(ExitCode::kUsage,
                            "--real-time is only for a run with --on kafka:VERSION");
-    if (!plan->on) return run_plan(*plan, *choice, options, common);
+    if (!has_real_processes(*plan)) return run_plan(*plan, *choice, options, common);
     if (!options.prepare_real_run) {
         return print_error(
             ExitCode::kUsage,
-            "a run on Kafka needs the whole program: ./assize run --on " + *plan->on);
+            "a run with real processes needs the whole program, which ./assize doctor builds");
     }
-    if (options.metrics.file || options.clients_only)
+    if (plan->on && (options.metrics.file || options.clients_only))
         return print_error(ExitCode::kUsage, "--metrics and --clients-only are only for the model");
     RunCommandOptions chosen = options;
     const auto prepared = options.prepare_real_run(*plan, chosen.real_time, choice->path, common);

@@ -12,10 +12,11 @@
 
 namespace assize::scenarios {
 
-/// Finds the Kafka that the plan from the file `path` names, and makes a folder in that name
-/// absolute. Sets `real_time` if this machine does not allow virtual time, and says why.
-/// Fails: find_kafka() fails, or the plan has parts that cannot run on real nodes. In the second
-/// case, the error is kBadInput and lists these parts.
+/// Finds the Kafka and the Java clients that the plan from the file `path` names, and makes the
+/// folders in these names absolute. Sets `real_time` if this machine does not allow virtual time,
+/// and says why.
+/// Fails: find_kafka() fails, or the plan has parts that real processes do not support. In the
+/// second case, the error is kBadInput and lists these parts.
 using PrepareRealRun = sim::Result<void, LoadError>(Plan& plan, bool& real_time,
                                                     const std::string& path,
                                                     const CommonOptions& common);
@@ -23,6 +24,7 @@ using PrepareRealRun = sim::Result<void, LoadError>(Plan& plan, bool& real_time,
 /// The options of `assize run`.
 struct RunCommandOptions : PlanOptions {
     std::optional<std::string> on = std::nullopt;
+    std::optional<std::string> clients = std::nullopt;
     bool real_time = false;
     bool clients_only = false;
     bool check_determinism = false;

@@ -135,7 +135,9 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
 void find_needed_faults(const Plan& plan, reports::RunSummary& summary) {
     const bool has_effect = reports::has_effect(reports::headline_of(summary.verdict));
     // On real Kafka, the additional runs would take minutes. `assize why` does them.
-    if (plan.on || !has_effect || summary.stopped_early || summary.stats.faults == 0) return;
+    if (has_real_processes(plan) || !has_effect || summary.stopped_early ||
+        summary.stats.faults == 0)
+        return;
     const InterruptGuard guard;
     summary.needed_faults =
         faults_needed_for(plan, summary.verdict, summary.stats.events, kEventsOfReruns,

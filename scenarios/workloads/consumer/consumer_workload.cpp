@@ -1,29 +1,20 @@
 #include "scenarios/workloads/consumer/consumer_workload.h"
 
-#include <utility>
-
 #include "scenarios/workloads/record_facts.h"
 
 namespace assize::scenarios {
 
 using namespace sim::literals;
 
-ConsumerWorkload::ConsumerWorkload(std::vector<model::TopicPartition> partitions,
-                                   model::config::ConsumerConfig config,
-                                   std::vector<sim::Address> bootstrap)
-    : partitions_(std::move(partitions)),
-      config_(std::move(config)),
-      bootstrap_(std::move(bootstrap)) {}
-
 void ConsumerWorkload::run(sim::Fiber& fiber) {
     positions_.clear();
-    model::client::Consumer consumer(fiber, bootstrap_, config_);
-    consumer.assign(partitions_);
+    const auto consumer = recipe_.library.open(fiber, recipe_);
+    consumer->assign(fiber, partitions_);
     for (const model::TopicPartition& partition : partitions_) {
         emit_assigned(fiber.incarnation(), partition, std::nullopt);
     }
     while (true) {
-        const auto polled = consumer.poll(fiber, 1_s);
+        const auto polled = consumer->poll(fiber, 1_s);
         if (!polled) {
             emit_poll_failed(fiber.incarnation(), polled.error());
             fiber.sleep(100_ms);  // Wait, because most errors last for a while.
@@ -35,15 +26,15 @@ void ConsumerWorkload::run(sim::Fiber& fiber) {
                 delivered_ += 1;
             }
         }
-        note_positions(fiber, consumer);
+        note_positions(fiber, *consumer);
     }
 }
 
 /// Stores the consumer's positions. The offsets of the delivered records would not be enough,
 /// because a position also advances past transaction markers, which are never delivered.
-void ConsumerWorkload::note_positions(sim::Fiber& fiber, model::client::Consumer& consumer) {
+void ConsumerWorkload::note_positions(sim::Fiber& fiber, ConsumerClient& consumer) {
     for (const model::TopicPartition& partition : partitions_) {
-        const auto position = consumer.position(fiber, partition, fiber.after(0_s));
+        const auto position = consumer.position(fiber, partition);
         // The consumer has no position during an offset reset. The previous position is then
         // removed, because it may be beyond the end of a new, shorter log.
         if (position) {

@@ -3,14 +3,13 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
-#include "model/client/consumer.h"
-#include "model/config/client_config.h"
 #include "model/types.h"
 #include "scenarios/target/workload.h"
+#include "scenarios/workloads/client_library.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 
 namespace assize::scenarios {
 
@@ -19,8 +18,8 @@ namespace assize::scenarios {
 /// restart it starts at the position that auto.offset.reset selects.
 class ConsumerWorkload final : public Workload {
 public:
-    ConsumerWorkload(std::vector<model::TopicPartition> partitions,
-                     model::config::ConsumerConfig config, std::vector<sim::Address> bootstrap);
+    ConsumerWorkload(std::vector<model::TopicPartition> partitions, ConsumerRecipe recipe)
+        : partitions_(std::move(partitions)), recipe_(std::move(recipe)) {}
 
     void run(sim::Fiber& fiber) override;
 
@@ -30,11 +29,10 @@ public:
     std::int64_t delivered() const { return delivered_; }
 
 private:
-    void note_positions(sim::Fiber& fiber, model::client::Consumer& consumer);
+    void note_positions(sim::Fiber& fiber, ConsumerClient& consumer);
 
     const std::vector<model::TopicPartition> partitions_;
-    const model::config::ConsumerConfig config_;
-    const std::vector<sim::Address> bootstrap_;
+    const ConsumerRecipe recipe_;
     /// The consumer's positions after the last poll().
     std::map<model::TopicPartition, model::Offset> positions_;
     std::int64_t delivered_ = 0;

@@ -7,7 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/consumer.h"
 #include "model/client/consumer/record.h"
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
@@ -134,8 +133,9 @@ void RecordProcessor::forget(const std::vector<model::TopicPartition>& partition
 /// the records. It reads them again instead.
 class GroupMember final : private model::client::RebalanceListener {
 public:
-    /// Requires: The arguments and the objects in `setup` must outlive this object.
-    GroupMember(sim::Fiber& fiber, const MemberWorkload::Setup& setup, MemberState& state);
+    /// Requires: The arguments must outlive this object.
+    GroupMember(sim::Fiber& fiber, const ConsumerPlan& plan, const ConsumerRecipe& recipe,
+                MemberState& state);
 
     /// Runs the member until it is asked to stop, or until poll() returns an error that does not
     /// concern a partition, such as FENCED_INSTANCE_ID. Closes the consumer before it returns.
@@ -151,7 +151,7 @@ private:
 
     void poll(sim::Fiber& fiber);
     bool commit_first(sim::Fiber& fiber, const Records& records);
-    void read_again(const Records& records);
+    void read_again(sim::Fiber& fiber, const Records& records);
     bool commits_processed() const;
     void commit_processed(sim::Fiber& fiber);
 
@@ -161,7 +161,7 @@ private:
     RecordProcessor processor_;
     model::client::Offsets committed_;  // Includes commits that are still in progress.
     bool has_failed_ = false;
-    model::client::Consumer consumer_;
+    const std::unique_ptr<ConsumerClient> consumer_;
 };
 
 constexpr sim::Duration kPollTimeout = 200_ms;
@@ -171,30 +171,27 @@ constexpr sim::Duration kPauseAfterError = 100_ms;
 /// The time between processing the last record and committing. It lets a fault occur in between.
 constexpr sim::Duration kBeforeCommit = 1_us;
 
-GroupMember::GroupMember(sim::Fiber& fiber, const MemberWorkload::Setup& setup, MemberState& state)
-    : plan_(setup.plan),
-      membership_(*setup.plan.membership),
+GroupMember::GroupMember(sim::Fiber& fiber, const ConsumerPlan& plan, const ConsumerRecipe& recipe,
+                         MemberState& state)
+    : plan_(plan),
+      membership_(*plan.membership),
       state_(state),
       processor_(membership_, state.slowed_by),
-      consumer_(fiber, setup.bootstrap, setup.config, setup.bug) {}
+      consumer_(recipe.library.open(fiber, recipe)) {}
 
 void GroupMember::run(sim::Fiber& fiber) {
-    if (membership_.pattern) {
-        consumer_.subscribe_pattern(*membership_.pattern, this);
-    } else {
-        consumer_.subscribe(plan_.topics, this);
-    }
+    consumer_->subscribe(fiber, plan_.topics, membership_.pattern, *this);
     sim::TaskGroup worker(fiber);
     if (membership_.concurrent) {
         worker.spawn([this](sim::Fiber& own) { processor_.work(own); });
     }
     while (!state_.stops && !has_failed_) poll(fiber);
     processor_.wait_until_idle(fiber);
-    consumer_.close(fiber);
+    consumer_->close(fiber);
 }
 
 void GroupMember::poll(sim::Fiber& fiber) {
-    const auto polled = consumer_.poll(fiber, kPollTimeout);
+    const auto polled = consumer_->poll(fiber, kPollTimeout);
     if (!polled) {
         emit_poll_failed(fiber.incarnation(), polled.error());
         has_failed_ = !polled.error().partition;
@@ -206,7 +203,7 @@ void GroupMember::poll(sim::Fiber& fiber) {
     for (const model::client::PartitionRecords& some : *polled) processor_.add(some);
     if (!membership_.concurrent) processor_.process_all(fiber);
     if (commits_processed()) commit_processed(fiber);
-    if (processor_.is_idle()) state_.note_progress(fiber, consumer_);
+    if (processor_.is_idle()) state_.note_progress(fiber, *consumer_);
 }
 
 // --- Commits.
@@ -221,10 +218,10 @@ bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
         ends.insert_or_assign(some.partition, offsets.after(some.records.back()));
     }
     for (;;) {
-        const auto committed = consumer_.commit_sync(fiber, ends);
+        const auto committed = consumer_->commit_sync(fiber, ends);
         if (committed) return true;
         if (committed.error().code == model::wire::ErrorCode::kRequestTimedOut) continue;
-        read_again(records);
+        read_again(fiber, records);
         // Wait, because the coordinator can reject commits for minutes during a rebalance.
         if (committed.error().code == model::wire::ErrorCode::kRebalanceInProgress)
             fiber.sleep(kPauseAfterError);
@@ -232,12 +229,12 @@ bool GroupMember::commit_first(sim::Fiber& fiber, const Records& records) {
     }
 }
 
-void GroupMember::read_again(const Records& records) {
+void GroupMember::read_again(sim::Fiber& fiber, const Records& records) {
     const RecordOffsets offsets(membership_.commit_leader_epoch);
-    const Partitions assigned = consumer_.assignment();
+    const Partitions assigned = consumer_->assignment();
     for (const model::client::PartitionRecords& some : records) {
         if (std::ranges::find(assigned, some.partition) == assigned.end()) continue;
-        consumer_.seek(some.partition, offsets.at(some.records.front()));
+        consumer_->seek(fiber, some.partition, offsets.at(some.records.front()));
     }
 }
 
@@ -251,9 +248,9 @@ void GroupMember::commit_processed(sim::Fiber& fiber) {
     fiber.sleep(kBeforeCommit);
     const model::client::Offsets processed = processor_.processed();
     if (membership_.commits == Commits::kAsync) {
-        consumer_.commit_async(fiber, processed);
+        consumer_->commit_async(fiber, processed);
         committed_ = processed;
-    } else if (consumer_.commit_sync(fiber, processed)) {
+    } else if (consumer_->commit_sync(fiber, processed)) {
         committed_ = processed;
     }
 }
@@ -269,7 +266,7 @@ void GroupMember::on_partitions_revoked(sim::Fiber& fiber, const Partitions& par
     const model::client::Offsets processed = processor_.processed();
     const bool is_certain = membership_.commits == Commits::kAfter && processed == committed_;
     if (!processed.empty() && !is_certain) {
-        [[maybe_unused]] const auto result = consumer_.commit_sync(fiber, processed);
+        [[maybe_unused]] const auto result = consumer_->commit_sync(fiber, processed);
     }
     processor_.forget(partitions);
     committed_ = processor_.processed();
@@ -286,7 +283,7 @@ void GroupMember::on_partitions_lost(sim::Fiber& fiber, const Partitions& partit
 }  // namespace
 
 void MemberWorkload::use_clients(sim::Fiber& fiber) {
-    GroupMember(fiber, setup_, state_).run(fiber);
+    GroupMember(fiber, plan_, recipe_, state_).run(fiber);
 }
 
 }  // namespace assize::scenarios

@@ -1,15 +1,10 @@
 #pragma once
 
-#include <optional>
 #include <utility>
-#include <vector>
 
-#include "model/config/client_config.h"
-#include "model/planted_bug.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 
 namespace assize::scenarios {
 
@@ -17,20 +12,15 @@ namespace assize::scenarios {
 /// its behavior.
 class MemberWorkload final : public RestartingMember {
 public:
-    struct Setup {
-        const ConsumerPlan& plan;  // Must have a `membership`.
-        model::config::ConsumerConfig config;
-        std::vector<sim::Address> bootstrap;
-        std::optional<model::PlantedBug> bug;
-    };
-
-    /// Requires: `setup.plan` must outlive this object.
-    explicit MemberWorkload(Setup setup) : setup_(std::move(setup)) {}
+    /// Requires: `plan` must have a `membership`, and must outlive this object.
+    MemberWorkload(const ConsumerPlan& plan, ConsumerRecipe recipe)
+        : plan_(plan), recipe_(std::move(recipe)) {}
 
 private:
     void use_clients(sim::Fiber& fiber) override;
 
-    const Setup setup_;
+    const ConsumerPlan& plan_;
+    const ConsumerRecipe recipe_;
 };
 
 }  // namespace assize::scenarios

@@ -23,9 +23,9 @@ void MemberState::deliver(const sim::Incarnation& incarnation,
     }
 }
 
-void MemberState::note_progress(sim::Fiber& fiber, model::client::Consumer& consumer) {
+void MemberState::note_progress(sim::Fiber& fiber, ConsumerClient& consumer) {
     for (const model::TopicPartition& partition : consumer.assignment()) {
-        const auto position = consumer.position(fiber, partition, fiber.after(0_s));
+        const auto position = consumer.position(fiber, partition);
         if (position) reached.insert_or_assign(partition, *position);
     }
 }

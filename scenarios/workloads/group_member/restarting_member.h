@@ -5,11 +5,11 @@
 #include <optional>
 #include <vector>
 
-#include "model/client/consumer.h"
 #include "model/client/offsets.h"
 #include "model/types.h"
 #include "model/wire/record.h"
 #include "scenarios/target/workload.h"
+#include "scenarios/workloads/client_library.h"
 #include "sim/fiber.h"
 #include "sim/time.h"
 
@@ -51,7 +51,7 @@ struct MemberState {
                  const std::vector<model::client::PartitionRecords>& records);
     /// Stores the positions of the consumer in `reached`.
     /// Requires: All polled records have been processed.
-    void note_progress(sim::Fiber& fiber, model::client::Consumer& consumer);
+    void note_progress(sim::Fiber& fiber, ConsumerClient& consumer);
 };
 
 /// The application of a group member. The object survives restarts of its process. If a client

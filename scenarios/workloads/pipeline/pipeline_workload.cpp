@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "model/client/consumer.h"
 #include "model/client/consumer/record.h"
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
@@ -113,7 +112,7 @@ private:
     Ending commit(sim::Fiber& fiber);
     model::client::Offsets offsets_to_commit(sim::Fiber& fiber);
     void settle(sim::Fiber& fiber, Ending ending);
-    void read_again();
+    void read_again(sim::Fiber& fiber);
     void forget(const Partitions& partitions);
 
     const PipelinePlan& plan_;
@@ -127,7 +126,7 @@ private:
     std::int32_t aborted_ = 0;      // The number of transactions aborted since the last commit.
     bool has_failed_ = false;
     TransactionalWriter writer_;
-    model::client::Consumer consumer_;
+    const std::unique_ptr<ConsumerClient> consumer_;
 };
 
 constexpr sim::Duration kWorkerPollTimeout = 200_ms;
@@ -144,23 +143,23 @@ PipelineWorker::PipelineWorker(sim::Fiber& fiber, const PipelinePlan& plan,
                                const PipelineWorkload::Setup& setup, Lasting lasting)
     : plan_(plan),
       lasting_(lasting),
-      restorer_(setup.bootstrap, setup.consumer, plan.to),
+      restorer_(setup.consumer.bootstrap, setup.consumer.config, plan.to),
       inputs_(RecordOffsets(plan.commit_leader_epoch)),
-      writer_(fiber, setup.bootstrap, setup.producer),
-      consumer_(fiber, setup.bootstrap, setup.consumer, setup.bug) {}
+      writer_(fiber, setup.producer),
+      consumer_(setup.consumer.library.open(fiber, setup.consumer)) {}
 
 void PipelineWorker::run(sim::Fiber& fiber) {
     has_failed_ = !writer_.init(fiber);
-    if (!has_failed_) consumer_.subscribe(plan_.from, this);
+    if (!has_failed_) consumer_->subscribe(fiber, plan_.from, std::nullopt, *this);
     while (!lasting_.state.stops && !has_failed_) poll(fiber);
     end_transaction(fiber);
-    consumer_.close(fiber);
+    consumer_->close(fiber);
 }
 
 void PipelineWorker::poll(sim::Fiber& fiber) {
     if (aborted_ >= kAbortsWithoutPause && !writer_.transaction())
         fiber.sleep(kPauseAfterPollError);
-    const auto polled = consumer_.poll(fiber, kWorkerPollTimeout);
+    const auto polled = consumer_->poll(fiber, kWorkerPollTimeout);
     if (!polled) {
         emit_poll_failed(fiber.incarnation(), polled.error());
         has_failed_ = has_failed_ || !polled.error().partition;
@@ -178,7 +177,7 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
     // transactions to end.
     if (!to_restore.empty()) restore(fiber, to_restore);
     if (committed && transform_all(fiber, *polled) && !writer_.transaction()) {
-        lasting_.state.note_progress(fiber, consumer_);
+        lasting_.state.note_progress(fiber, *consumer_);
     }
 }
 
@@ -188,7 +187,7 @@ void PipelineWorker::poll(sim::Fiber& fiber) {
 PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber& fiber) {
     Partitions ready;
     std::erase_if(to_restore_, [&](const model::TopicPartition& each) {
-        if (!consumer_.position(fiber, each, fiber.after(0_s))) return false;
+        if (!consumer_->position(fiber, each)) return false;
         ready.push_back(each);
         return true;
     });
@@ -198,7 +197,7 @@ PipelineWorker::Partitions PipelineWorker::take_partitions_to_restore(sim::Fiber
 void PipelineWorker::restore(sim::Fiber& fiber, const Partitions& partitions) {
     if (!plan_.commit_leader_epoch) output_epochs_ = OutputEpochs();
     for (const model::TopicPartition& each : partitions) {
-        output_epochs_.raise(consumer_.committed_metadata(each));
+        output_epochs_.raise(consumer_->committed_metadata(fiber, each));
     }
     restorer_.restore(fiber, partitions, keys_, output_epochs_);
 }
@@ -282,7 +281,7 @@ PipelineWorker::Ending PipelineWorker::commit(sim::Fiber& fiber) {
     if (plan_.offsets == PipelineOffsets::kInTransaction) {
         writer_.add_offsets(fiber, offsets_to_commit(fiber),
                             plan_.group_metadata
-                                ? consumer_.group_metadata()
+                                ? consumer_->group_metadata(fiber)
                                 : model::client::GroupMetadata{.group_id = plan_.group});
     }
     return writer_.commit(fiber);
@@ -293,10 +292,8 @@ model::client::Offsets PipelineWorker::offsets_to_commit(sim::Fiber& fiber) {
     // Flush first, so that the producer knows which leaders have received the outputs. Kafka
     // Streams also flushes before it sends offsets.
     writer_.producer().flush(fiber);
-    if (const auto* leaders = writer_.producer().leaders_of(plan_.to)) {
-        for (std::size_t i = 0; i < leaders->size(); ++i)
-            output_epochs_.raise(i, (*leaders)[i].epoch);
-    }
+    const auto epochs = writer_.producer().leader_epochs(fiber, plan_.to);
+    for (std::size_t i = 0; i < epochs.size(); ++i) output_epochs_.raise(i, epochs[i]);
     model::client::Offsets offsets = inputs_.done();
     for (auto& [partition, offset] : offsets) offset.metadata = output_epochs_.to_text();
     return offsets;
@@ -310,7 +307,7 @@ void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
     if (ending != Ending::kCommitted) {
         keys_.abort();
         inputs_.abort();
-        return read_again();
+        return read_again(fiber);
     }
     const model::client::Offsets offsets = plan_.offsets == PipelineOffsets::kByConsumer
                                                ? offsets_to_commit(fiber)
@@ -319,16 +316,16 @@ void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
     inputs_.commit();
     if (plan_.offsets == PipelineOffsets::kInTransaction) return;
     fiber.sleep(kBeforeConsumerCommits);
-    [[maybe_unused]] const auto committed = consumer_.commit_sync(fiber, offsets);
+    [[maybe_unused]] const auto committed = consumer_->commit_sync(fiber, offsets);
 }
 
 /// Seeks back to the offsets at which the aborted transaction started. The consumer does not do
 /// this automatically.
-void PipelineWorker::read_again() {
-    const Partitions assigned = consumer_.assignment();
+void PipelineWorker::read_again(sim::Fiber& fiber) {
+    const Partitions assigned = consumer_->assignment();
     for (const auto& [partition, offset] : inputs_.begin()) {
         if (std::ranges::find(assigned, partition) != assigned.end()) {
-            consumer_.seek(partition, offset);
+            consumer_->seek(fiber, partition, offset);
         }
     }
 }
@@ -364,7 +361,7 @@ void PipelineWorker::forget(const Partitions& partitions) {
 PipelineWorkload::PipelineWorkload(const PipelinePlan& plan, Setup setup)
     : plan_(plan),
       setup_(std::move(setup)),
-      journal_(setup_.name, setup_.producer.acks),
+      journal_(setup_.name, setup_.producer.config.acks),
       aborts_(setup_.seed, setup_.name, plan.abort_ratio) {}
 
 void PipelineWorkload::use_clients(sim::Fiber& fiber) {

@@ -1,17 +1,13 @@
 #pragma once
 
 #include <cstdint>
-#include <optional>
-#include <vector>
+#include <string>
 
-#include "model/config/client_config.h"
-#include "model/planted_bug.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "scenarios/workloads/producer/transactional_writer.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 
 namespace assize::scenarios {
 
@@ -21,10 +17,8 @@ class PipelineWorkload final : public RestartingMember {
 public:
     struct Setup {
         std::string name;
-        model::config::ConsumerConfig consumer;
-        model::config::ProducerConfig producer;
-        std::vector<sim::Address> bootstrap;
-        std::optional<model::PlantedBug> bug;
+        ConsumerRecipe consumer;
+        ProducerRecipe producer;
         std::uint64_t seed;  // The seed of the run.
     };
 

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/rpc/error.h"
 #include "sim/simulation.h"
 
 namespace assize::scenarios {
@@ -35,16 +36,16 @@ void ProducerWorkload::run(sim::Fiber& fiber) {
 /// error.
 bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
     const sim::Simulation& world = fiber.process().simulation();
-    model::client::Producer producer(fiber, bootstrap_, config_);
+    const auto producer = recipe_.library.open(fiber, recipe_);
     for (;;) {
         const auto due = next_due();
         if (due && *due <= world.now()) {
-            const auto error = producer.fatal_error();
+            const auto error = producer->fatal_error();
             if (error && model::rpc::is_security_error(*error)) {
-                producer.flush(fiber);
+                producer->flush(fiber);
                 return false;
             }
-            send(fiber, producer, take_next());
+            send(fiber, *producer, take_next());
         } else if (due) {
             // The wait uses the host's clock, which may be wrong, so the loop checks the time
             // again.
@@ -55,7 +56,7 @@ bool ProducerWorkload::use_producer(sim::Fiber& fiber) {
             break;
         }
     }
-    producer.flush(fiber);
+    producer->flush(fiber);
     return true;
 }
 
@@ -79,8 +80,7 @@ ProducerWorkload::Attempt ProducerWorkload::take_next() {
     return attempt;
 }
 
-void ProducerWorkload::send(sim::Fiber& fiber, model::client::Producer& producer,
-                            const Attempt& attempt) {
+void ProducerWorkload::send(sim::Fiber& fiber, ProducerClient& producer, const Attempt& attempt) {
     const auto number = static_cast<std::int64_t>(sends_.index() + resent_ - 1);
     JournalSend send = send_of(plan_, attempt.send, attempt.record, number, fiber.wall_time());
     send.repeats = attempt.first_send;

@@ -44,7 +44,7 @@ private:
     bool use_producer(sim::Fiber& fiber);
     std::optional<sim::Instant> next_due() const;
     Attempt take_next();
-    void send(sim::Fiber& fiber, model::client::Producer& producer, const Attempt& attempt);
+    void send(sim::Fiber& fiber, ProducerClient& producer, const Attempt& attempt);
     void resend_later(const sim::Incarnation& incarnation, std::int64_t number, Attempt attempt);
 
     std::size_t resent_ = 0;  // The number of resends so far. Each resend gets its own send number.

@@ -1,4 +1,5 @@
 #include "scenarios/workloads/producer/send_journal.h"
+#include "sim/simulation.h"
 
 #include <fmt/format.h>
 
@@ -71,8 +72,7 @@ std::string SendJournal::identity_of(std::int64_t number) const {
     return identity;
 }
 
-bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
-                       Done done) {
+bool SendJournal::send(sim::Fiber& fiber, ProducerClient& producer, JournalSend send, Done done) {
     const sim::Incarnation incarnation = fiber.incarnation();
     std::string value = identity_of(send.number);
     emit_invoked(incarnation, send, value);
@@ -100,9 +100,9 @@ bool SendJournal::send(sim::Fiber& fiber, model::client::Producer& producer, Jou
         on_result(incarnation, number, result);
         if (done) done(result);
     };
-    const auto taken = producer.send(fiber, record, on_end);
-    if (!taken) on_end(sim::Failure(taken.error()));
-    return taken.has_value();
+    const auto error = producer.send(fiber, record, on_end);
+    if (error) on_end(sim::Failure(*error));
+    return !error;
 }
 
 void SendJournal::emit_invoked(const sim::Incarnation& incarnation, const JournalSend& send,

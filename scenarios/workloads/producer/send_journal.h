@@ -9,9 +9,9 @@
 #include <string_view>
 #include <utility>
 
-#include "model/client/producer.h"
 #include "model/facts/trial.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/workloads/client_library.h"
 #include "sim/fiber.h"
 #include "sim/process.h"
 #include "sim/time.h"
@@ -54,8 +54,7 @@ public:
 
     /// Passes a record to the producer. Returns false if the producer rejected the record. In that
     /// case, the event for the failed send has already been emitted.
-    bool send(sim::Fiber& fiber, model::client::Producer& producer, JournalSend send,
-              Done done = {});
+    bool send(sim::Fiber& fiber, ProducerClient& producer, JournalSend send, Done done = {});
     /// Emits an unknown outcome for each send that was in progress before the process restarted.
     void give_up_open(const sim::Incarnation& incarnation);
 

@@ -4,15 +4,12 @@
 #include <cstdint>
 #include <optional>
 #include <utility>
-#include <vector>
 
-#include "model/config/client_config.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/target/workload.h"
 #include "scenarios/workloads/producer/send_journal.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
 
@@ -23,12 +20,8 @@ class SendingWorkload : public Workload {
 public:
     /// `begin` is the time at which the warm-up starts.
     /// Requires: `plan` must outlive this object.
-    SendingWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
-                    std::vector<sim::Address> bootstrap, sim::Instant begin)
-        : plan_(plan),
-          config_(std::move(config)),
-          bootstrap_(std::move(bootstrap)),
-          begin_(begin) {}
+    SendingWorkload(const ProducerPlan& plan, ProducerRecipe recipe, sim::Instant begin)
+        : plan_(plan), recipe_(std::move(recipe)), begin_(begin) {}
 
     /// Stops sending records of the plan. Failed sends are still retried, and an open transaction
     /// is still completed.
@@ -54,8 +47,8 @@ protected:
     bool has_work() const { return !stopped_ && sends_.peek(); }
 
     const ProducerPlan& plan_;
-    const model::config::ProducerConfig config_;
-    const std::vector<sim::Address> bootstrap_;
+    const ProducerRecipe recipe_;
+    const model::config::ProducerConfig& config_ = recipe_.config;
     const sim::Instant begin_;
     SendJournal journal_{plan_.name, config_.acks};
     SendStream sends_{plan_};

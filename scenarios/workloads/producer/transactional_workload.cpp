@@ -16,13 +16,6 @@ constexpr sim::Duration kPauseAfterFatalError = 1_s;
 
 }  // namespace
 
-TransactionalWorkload::TransactionalWorkload(const ProducerPlan& plan,
-                                             model::config::ProducerConfig config,
-                                             std::vector<sim::Address> bootstrap,
-                                             sim::Instant begin, ChosenAborts aborts)
-    : SendingWorkload(plan, std::move(config), std::move(bootstrap), begin),
-      aborts_(std::move(aborts)) {}
-
 bool TransactionalWorkload::is_done() const {
     return !has_work() && !is_writing_ && journal_.is_idle();
 }
@@ -43,7 +36,7 @@ void TransactionalWorkload::run(sim::Fiber& fiber) {
 }
 
 void TransactionalWorkload::use_producer(sim::Fiber& fiber) {
-    TransactionalWriter writer(fiber, bootstrap_, config_);
+    TransactionalWriter writer(fiber, recipe_);
     bool is_usable = writer.init(fiber);
     while (is_usable && wait_for_next(fiber)) {
         is_writing_ = true;

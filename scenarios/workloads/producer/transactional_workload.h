@@ -2,7 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
-#include <vector>
+#include <utility>
 
 #include "scenarios/workloads/producer/sending_workload.h"
 #include "scenarios/workloads/producer/transactional_writer.h"
@@ -19,9 +19,9 @@ class TransactionalWorkload final : public SendingWorkload {
 public:
     /// `begin` is the time at which the warm-up starts.
     /// Requires: `plan` must use transactions, and must outlive this object.
-    TransactionalWorkload(const ProducerPlan& plan, model::config::ProducerConfig config,
-                          std::vector<sim::Address> bootstrap, sim::Instant begin,
-                          ChosenAborts aborts);
+    TransactionalWorkload(const ProducerPlan& plan, ProducerRecipe recipe, sim::Instant begin,
+                          ChosenAborts aborts)
+        : SendingWorkload(plan, std::move(recipe), begin), aborts_(std::move(aborts)) {}
 
     void run(sim::Fiber& fiber) override;
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/facts/trial.h"
+#include "sim/process.h"
 
 namespace assize::scenarios {
 
@@ -35,20 +36,16 @@ TransactionResult noting_timeout(sim::Fiber& fiber, std::string_view call,
 
 }  // namespace
 
-TransactionalWriter::TransactionalWriter(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
-                                         model::config::ProducerConfig config)
-    : producer_(owner, std::move(bootstrap), std::move(config)) {}
-
 bool TransactionalWriter::init(sim::Fiber& fiber) {
     const auto done = until_known([&] {
-        return noting_timeout(fiber, "initTransactions", producer_.init_transactions(fiber));
+        return noting_timeout(fiber, "initTransactions", producer_->init_transactions(fiber));
     });
     if (!done) note_failure(done.error());
     return done.has_value();
 }
 
 bool TransactionalWriter::begin(sim::Fiber& fiber) {
-    const auto done = until_known([&] { return producer_.begin_transaction(fiber); });
+    const auto done = until_known([&] { return producer_->begin_transaction(fiber); });
     if (!done) {
         note_failure(done.error());
         return false;
@@ -62,20 +59,21 @@ void TransactionalWriter::add_offsets(sim::Fiber& fiber, const model::client::Of
                                       const model::client::GroupMetadata& group) {
     const auto done = until_known([&] {
         return noting_timeout(fiber, "sendOffsetsToTransaction",
-                              producer_.send_offsets_to_transaction(fiber, offsets, group));
+                              producer_->send_offsets(fiber, offsets, group));
     });
     if (!done) must_abort_ = true;
 }
 
 TransactionalWriter::Ending TransactionalWriter::commit(sim::Fiber& fiber) {
     if (must_abort_) return abort(fiber);
-    const auto done = until_known([&] { return producer_.commit_transaction(fiber); });
+    const auto done = until_known([&] { return producer_->end_transaction(fiber, true); });
     if (!done && done.error().kind == TransactionError::Kind::kAbortable) return abort(fiber);
     return end(done, Ending::kCommitted);
 }
 
 TransactionalWriter::Ending TransactionalWriter::abort(sim::Fiber& fiber) {
-    return end(until_known([&] { return producer_.abort_transaction(fiber); }), Ending::kAborted);
+    return end(until_known([&] { return producer_->end_transaction(fiber, false); }),
+               Ending::kAborted);
 }
 
 TransactionalWriter::Ending TransactionalWriter::end(const TransactionResult& done, Ending ending) {

@@ -3,13 +3,9 @@
 #include <cstdint>
 #include <optional>
 #include <string>
-#include <vector>
 
-#include "model/client/offsets.h"
-#include "model/client/producer.h"
-#include "model/config/client_config.h"
+#include "scenarios/workloads/client_library.h"
 #include "sim/fiber.h"
-#include "sim/network/address.h"
 #include "sim/random.h"
 
 namespace assize::scenarios {
@@ -26,11 +22,10 @@ public:
         kFailed,
     };
 
-    /// Requires: The arguments meet the requirements of the constructor of model::client::Producer.
-    TransactionalWriter(sim::Fiber& owner, std::vector<sim::Address> bootstrap,
-                        model::config::ProducerConfig config);
+    TransactionalWriter(sim::Fiber& owner, const ProducerRecipe& recipe)
+        : producer_(recipe.library.open(owner, recipe)) {}
 
-    model::client::Producer& producer() { return producer_; }
+    ProducerClient& producer() { return *producer_; }
 
     /// Obtains the producer id. Returns false if the producer has failed.
     bool init(sim::Fiber& fiber);
@@ -54,7 +49,7 @@ private:
     Ending end(const model::client::TransactionResult& done, Ending ending);
     void note_failure(const model::client::TransactionError& error);
 
-    model::client::Producer producer_;
+    const std::unique_ptr<ProducerClient> producer_;
     std::int64_t begun_ = 0;
     std::optional<std::int64_t> open_;
     bool must_abort_ = false;

@@ -49,7 +49,7 @@ class RunProgram(unittest.TestCase):
     def test_the_small_program_refuses_a_real_kafka(self):
         answer = effects(SMALL, "run leader_crash --on kafka:4.4.0")
         self.assertEqual(answer["code"], USAGE)
-        self.assertIn(b"a run on Kafka needs the whole program", answer["stderr"])
+        self.assertIn(b"a run with real processes needs the whole program", answer["stderr"])
 
     def test_the_small_program_has_no_other_command(self):
         commands = re.findall(rb"(?m)^  ([a-z]+)  ", effects(SMALL, "--help")["stdout"])

@@ -26,6 +26,10 @@ void add_run_with(Command& command, PrepareRealRun* prepare) {
     command.option("--on", "TARGET", options.on,
                    "Run the scenario on a real Kafka. TARGET is a version, such as kafka:4.4.0, or "
                    "kafka:FOLDER. With `model`, a plan for Kafka is simulated instead");
+    command.option("--clients", "LIBRARY", options.clients,
+                   "Run the producers, consumers and pipelines with Kafka's own Java clients. "
+                   "LIBRARY is a version, such as java:4.4.0, or java:FOLDER. With `model`, the "
+                   "clients are simulated");
     command
         .flag("--real-time", options.real_time,
               "Run Kafka in real time. The seed then does not determine the run")

@@ -1,0 +1,18 @@
+#pragma once
+
+#include "scenarios/plan/plan.h"
+#include "scenarios/run/run.h"
+
+namespace assize::scenarios::real {
+
+/// Runs a plan like scenarios::run(), but with the real nodes that Plan::on names and the real
+/// clients that Plan::clients names (see docs/adr/0022, 0024 and 0025). Their settings and logs
+/// stay in RunOptions::nodes_folder. All processes are stopped before the function returns.
+///
+/// The result has an error if Kafka or Java is missing, if real processes do not support the plan
+/// (see refusals.h), or if the machine does not allow virtual time although it was asked for. If a
+/// process does not start, the error has the end of its log.
+/// Requires: No other simulation exists in this thread.
+RunResult run_on_kafka(const Plan& plan, RunOptions options);
+
+}  // namespace assize::scenarios::real

@@ -1,9 +1,12 @@
 #!/usr/bin/python3
 """Measures how far the model and a real Kafka agree, and writes docs/kafka/fidelity.md, and a
-page in docs/kafka/confirmed for each finding that Kafka showed.
+page in docs/kafka/confirmed for each finding that Kafka showed. A section of the page stays as it
+is if --out has no results for it.
 
     fidelity.py scenarios             draws scenarios of the library at random, and runs them on
-                                      both targets
+                                      the model and on real nodes
+    fidelity.py clients               draws scenarios with groups, transactions or retries, and
+                                      runs them with simulated clients and with Java clients
     fidelity.py findings [NAME...]    runs `assize confirm` for the bugs of Kafka, the limits that
                                       have `cause_in`, and the open plans
     fidelity.py page                  only writes the page, from the results so far
@@ -34,12 +37,13 @@ NO_KAFKA, INTERRUPTED = 70, 130
 @dataclass
 class Job:
     """One call of the program, whose result becomes `file`."""
+    program: Path
     file: Path
     arguments: list
 
-    def start(self, program: Path):
+    def start(self):
         self.file.parent.mkdir(parents=True, exist_ok=True)
-        command = [program, "--json", "--progress=none", *self.arguments,
+        command = [self.program, "--json", "--progress=none", *self.arguments,
                    "--out", self.file.with_suffix("")]
         with (open(self.file.with_suffix(".out"), "wb") as output,
               open(self.file.with_suffix(".err"), "wb") as errors):
@@ -77,7 +81,7 @@ def run_all(jobs: list, options, at_once: int, on_end=lambda job: None):
     try:
         while waiting or running:
             if waiting and len(running) < at_once:
-                waiting[0].start(options.program)
+                waiting[0].start()
                 running.append(waiting.pop(0))
             time.sleep(0.02)
             for job in [job for job in running if job.has_ended(options.limit)]:
@@ -91,18 +95,17 @@ def run_all(jobs: list, options, at_once: int, on_end=lambda job: None):
 
 
 def subjects(program: Path) -> dict:
-    """Returns the scenarios and the findings, each by name with the scenario that it runs, and
-    the caveats by id."""
+    """Returns the names that each kind of measurement can use, and the caveats by id."""
     def listed(what: str):
         return json.loads(subprocess.run([program, "list", what, "--json"], check=True,
                                          stdout=subprocess.PIPE).stdout)
     library = listed("scenarios")["scenarios"]
     caveats = {each["id"]: each for each in listed("caveats")
                if "cause_in" in each or each["kind"] == "model-gap"}
-    bugs = {name: each["scenario"] for name, each in caveats.items()}
+    names = [each["name"] for each in library]
     plans = [each["name"] for each in library if Path(each["path"]).parent.name == "open"]
-    return {"scenarios": {each["name"]: each["name"] for each in library},
-            "findings": bugs | {name: name for name in plans}, "caveats": caveats}
+    return {"scenarios": names, "clients": names, "findings": [*caveats, *plans],
+            "caveats": caveats}
 
 
 def verdict_of(job: Job):
@@ -113,29 +116,47 @@ def clock_option(options) -> list:
     return ["--real-time"] if options.real_time else []
 
 
+def uses_client_features(job: Job) -> bool:
+    """Returns true if the simulated run had a group, a transaction or a retried batch."""
+    log = subprocess.run([job.program, "log", verdict_of(job)["folder"], "--json"], check=True,
+                         stdout=subprocess.PIPE).stdout
+    return any(b'"kind":"%s"' % kind in log for kind in
+               (b"partition_assigned", b"transaction_began", b"producer_batch_retried"))
+
+
+def real_job_for(model: Job, options):
+    """Returns the job that is compared with a simulated run, or None if there is none."""
+    name, verdict = model.arguments[1], verdict_of(model)
+    if not verdict or (options.what == "clients" and not uses_client_features(model)):
+        return None
+    release = "3.9.2" if "ZooKeeper" in verdict["cluster"] else "4.4.0"
+    target = (["--clients", "java:4.4.0"] if options.what == "clients" else
+              ["--on", options.on or f"kafka:{release}", *clock_option(options)])
+    return Job(options.program, model.file.with_stem("kafka"), ["run", name, *target])
+
+
 def compare_drawn(names: list, options, on_end) -> list:
-    """Shuffles the names, and runs them until --count scenarios have a verdict on both targets.
-    Returns the jobs on Kafka."""
+    """Shuffles the names, and runs them until enough scenarios have a verdict on both sides.
+    Returns the jobs with real processes."""
+    count, seed = fidelity_page.DRAWS[options.what]
     names = sorted(names)
-    random.Random(options.seed).shuffle(names)
+    random.Random(seed).shuffle(names)
+    view = ["--clients-only"] if options.what == "scenarios" else []
     jobs = []
-    while names and (missing := options.count - sum(bool(verdict_of(job)) for job in jobs)) > 0:
-        drawn, names = names[:missing], names[missing:]
-        models = {name: Job(options.out / "scenarios" / name / "model.json",
-                            ["run", name, "--clients-only"]) for name in drawn}
-        run_all(list(models.values()), options, options.jobs)
-        for name, model in models.items():
-            if verdict := verdict_of(model):
-                release = "3.9.2" if "ZooKeeper" in verdict["cluster"] else "4.4.0"
-                jobs.append(Job(model.file.with_stem("kafka"), [
-                    "run", name, "--on", options.on or f"kafka:{release}", *clock_option(options)]))
-        run_all([job for job in jobs if job.arguments[1] in drawn], options, options.jobs, on_end)
+    while names and (missing := count - sum(bool(verdict_of(job)) for job in jobs)) > 0:
+        models = [Job(options.program, options.out / options.what / name / "model.json",
+                      ["run", name, *view]) for name in names[:missing]]
+        del names[:missing]
+        run_all(models, options, options.jobs)
+        drawn = [job for model in models if (job := real_job_for(model, options))]
+        run_all(drawn, options, options.jobs, on_end)
+        jobs += drawn
     return jobs
 
 
 def confirm_all(names: list, options, on_end) -> list:
     on = ["--on", options.on] if options.on else []
-    jobs = [Job(options.out / "findings" / name / "kafka.json",
+    jobs = [Job(options.program, options.out / "findings" / name / "kafka.json",
                 ["confirm", name, *on, *clock_option(options), f"--attempts={options.attempts}",
                  f"-j{options.jobs}"]) for name in names]
     run_all(jobs, options, 1, on_end)  # `assize confirm` runs its attempts side by side itself.
@@ -145,16 +166,13 @@ def confirm_all(names: list, options, on_end) -> list:
 def parse_options():
     parser = argparse.ArgumentParser(description=__doc__,
                                      formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("what", choices=["scenarios", "findings", "page"])
+    parser.add_argument("what", choices=["scenarios", "clients", "findings", "page"])
     parser.add_argument("names", nargs="*", metavar="NAME", help="default: all")
     parser.add_argument("-j", "--jobs", type=int, default=1, choices=range(1, 65), metavar="N",
                         help="real clusters at a time")
     parser.add_argument("--attempts", type=int, default=10,
                         help="the most seeds for each finding; default: 10")
     parser.add_argument("--real-time", action="store_true", help="run Kafka in real time")
-    parser.add_argument("--count", type=int, default=40,
-                        help="the number of scenarios to draw; default: 40")
-    parser.add_argument("--seed", type=int, default=1, help="the seed of the draw; default: 1")
     parser.add_argument("--limit", type=float, default=300, metavar="SECONDS",
                         help="stop a command that takes longer; default: 300")
     parser.add_argument("--again", action="store_true", help="replace the results that exist")
@@ -176,7 +194,8 @@ def main():
 
     def write_page(job=None):
         notes = fidelity_page.explanations_in(options.explanations, known)
-        options.page.write_text(fidelity_page.page(options.out, known, notes), "utf-8")
+        before = options.page.read_text("utf-8") if options.page.exists() else ""
+        options.page.write_text(fidelity_page.page(options.out, known, notes, before), "utf-8")
         confirmed_pages.write_pages(options.out / "findings", known, notes["causes"],
                                     options.page.with_name("confirmed"))
         if job:
@@ -188,8 +207,8 @@ def main():
         everything = known[options.what]
         if unknown := [name for name in options.names if name not in everything]:
             sys.exit(f"not among the {options.what}: {', '.join(unknown)}")
-        measure = compare_drawn if options.what == "scenarios" else confirm_all
-        jobs = measure(options.names or list(everything), options, write_page)
+        measure = confirm_all if options.what == "findings" else compare_drawn
+        jobs = measure(options.names or everything, options, write_page)
     write_page()
     print(f"wrote {options.page}")
     if left := [job.file.parent.name for job in jobs if not job.file.exists()]:

@@ -8,7 +8,7 @@ import tomllib
 from collections import Counter, defaultdict
 from pathlib import Path
 
-REFUSAL = re.compile(r"cannot be given to a real Kafka: (.*)")
+REFUSAL = re.compile(r"cannot be given to (?:a real Kafka|the Java clients): (.*)")
 UNEXPLAINED = "**unexplained**"
 CONTROLS = {None: "none", "shown": "**also shows the anomaly**", "no-verdict": "no verdict",
             "idle": "does not show the anomaly; a fault affected nothing",
@@ -19,14 +19,22 @@ HEAD = """# The model and a real Kafka
 
 ```
 tests/peers/fidelity.py scenarios
-tests/peers/fidelity.py findings -j 3
+tests/peers/fidelity.py clients
+tests/peers/fidelity.py findings
 ```
 
-These commands generate this page. `docs/confirm.md` explains how a plan runs on real processes.
-
-**The Kafka runs use real nodes, but both targets use our models of the Java clients.** This page
-therefore compares only the nodes. It does not show whether the Java clients behave like our models.
+These commands generate the three sections of this page. The first section compares the simulated
+nodes with [real nodes](../virtual-time.md), and the second compares the simulated clients with
+[Kafka's Java clients](../java-clients.md). The third shows which of our findings occur on Kafka.
 """
+# The number of scenarios that each comparison draws, and the seed of the draw.
+DRAWS = {"scenarios": (40, 1), "clients": (30, 2)}
+COMPARISONS = {
+    "scenarios": ("Nodes", "Kafka", "of the library",
+                  "Both runs use the simulated clients, and are checked using only what the clients "
+                  "saw (`--clients-only`)."),
+    "clients": ("Clients", "Java", "of the library whose simulated run has a group, a transaction "
+                "or a retried batch", "Both runs use the simulated nodes.")}
 
 
 def result_of(folder: Path, target: str):
@@ -75,7 +83,7 @@ class LeftOut:
 
     def totals(self) -> str:
         refused, others = (sum(map(len, each.values())) for each in (self.refused, self.others))
-        return (f"Assize rejected {refused} because they cannot run on a real Kafka, and {others} "
+        return (f"Assize rejected {refused} because real processes do not support them, and {others} "
                 "were not run or have no verdict.")
 
     def lists(self) -> str:
@@ -117,47 +125,48 @@ def scenario_row(name: str, model: dict, kafka: dict, explanations: dict) -> lis
             f"{model['cpu_s']:.2f} / {cpu_of_kafka(other):.0f}"]
 
 
-def scenarios_section(folder: Path, names: list, explanations: dict) -> str:
+def share(differing: list, total: int) -> str:
+    return f"{total - len(differing)} of {total} ({100 - 100 * len(differing) / total:.0f} %)"
+
+
+def comparison_section(what: str, folder: Path, notes: dict) -> str:
+    title, side, population, method = COMPARISONS[what]
     left_out, both = LeftOut(), {}
-    for name in names:
+    for name in sorted(each.name for each in folder.iterdir()):
         model, kafka = result_of(folder / name, "model"), result_of(folder / name, "kafka")
-        if not left_out.takes(name, model) and not left_out.takes(name, kafka):
+        if not left_out.takes(name, model) and kafka and not left_out.takes(name, kafka):
             both[name] = model, kafka
+    if not both:
+        return ""
     differing = [name for name, (model, kafka) in both.items()
                  if violated(model["output"]) != violated(kafka["output"])]
-    totals = f"Of the {len(names)} scenarios in the library, {len(both)} ran on both targets."
-    if both:
-        real = [kafka["output"] for _, kafka in both.values()]
-        same = len(both) - len(differing)
-        with_violation = sum(bool(violated(model["output"])) for name, (model, _) in both.items()
-                             if name not in differing)
-        versions = {f"Kafka {each['target']['version']} on Java {each['target']['java']}"
-                    for each in real}
-        in_real_time = sum(each.get("clock") != "virtual" for each in real)
-        totals += (
-            f" **{same} ({100 * same / len(both):.1f} %) violate the same guarantees** on both "
-            f"targets. Of these, {with_violation} violate at least one guarantee, and "
-            f"{same - with_violation} violate none. The targets differ in {len(differing)} of the "
-            "scenarios, and we have no explanation for "
-            f"{len(set(differing) - set(explanations))} of the differences. "
-            f"Kafka ran in real time in {in_real_time} of the scenarios. The total "
-            f"CPU time was {sum(model['cpu_s'] for model, _ in both.values()):.1f} s on the "
-            f"model and {sum(map(cpu_of_kafka, real)):.0f} s on Kafka. The runs used "
-            f"{', '.join(sorted(versions))}, and Assize "
-            f"{', '.join(sorted({e['git'] for e in real}))}.")
-    rows = [scenario_row(name, *both[name], explanations)
+    with_violation = sum(bool(violated(model["output"])) for name, (model, _) in both.items()
+                         if name not in differing)
+    first = notes["first"].get(what)
+    results = [paragraph(f"- **At first, {share(first, len(both))}** violated the same guarantees on "
+                         f"both sides. These differed: {', '.join(f'`{n}`' for n in first)}.", "  ")
+               ] if first else []
+    results.append(paragraph(
+        f"- **{'After our fixes, ' if first else ''}{share(differing, len(both))}** violate the same "
+        f"guarantees on both sides. Of these, {with_violation} violate at least one guarantee. We "
+        f"have no explanation for {len(set(differing) - set(notes[what]))} of the differences.", "  "))
+    targets = [kafka["output"]["target"] for _, kafka in both.values()]
+    releases = sorted({each.get("java_clients") or each["version"] for each in targets})
+    rows = [scenario_row(name, *both[name], notes[what])
             for name in sorted(both, key=lambda name: (name not in differing, name))]
     return "\n".join([
-        "\n## Scenarios\n", paragraph(f"{totals} {left_out.totals()}"),
-        paragraph("Each scenario ran once on each target, without changes. Both runs are "
-                  "checked using only what the clients saw (`--clients-only`). Every "
-                  "violation counts, whether or not Kafka gives that guarantee for the "
-                  "scenario. Where a cell has two figures, the first is for the model and the "
-                  "second is for Kafka, both in seconds. The outage columns show the longest "
-                  "outage of the run, and a dash means less than one second. The CPU time on "
-                  "Kafka includes both the Kafka nodes and Assize."),
-        table(["scenario", "violated on the model", "violated on Kafka", "same", "write outage",
-               "read outage", "CPU"], rows) + left_out.lists()])
+        f"\n## {title}\n",
+        paragraph(f"We drew scenarios at random from those {population}, until {len(both)} had a "
+                  f"verdict on both sides. No scenario was edited afterwards. {left_out.totals()}"),
+        "".join(results),
+        paragraph(f"Each scenario ran once on each side. {method} The real processes were those of "
+                  f"Kafka {' and '.join(releases)} on Java {targets[0]['java']}. Every violation "
+                  "counts, whether or not Kafka gives that guarantee for the scenario. Where a cell "
+                  f"has two figures, the first is for the model and the second is for {side}, both "
+                  "in seconds. The outage columns show the longest outage of the run, and a dash "
+                  "means less than one second."),
+        table(["scenario", "violated with the model", f"violated with {side}", "same",
+               "write outage", "read outage", "CPU"], rows) + left_out.lists()])
 
 
 def is_confirmed(found) -> bool:
@@ -211,15 +220,22 @@ def explanations_in(file: Path, known: dict) -> dict:
         tables = tomllib.loads(file.read_text("utf-8"))
     except (OSError, tomllib.TOMLDecodeError) as error:
         sys.exit(f"{file}: {error}")
-    for key, what in ("scenarios", "scenarios"), ("findings", "findings"), ("causes", "findings"):
+    tables.setdefault("first", {})
+    for key in "scenarios", "clients", "findings", "causes":
+        what = key if key in known else "findings"
         if unknown := set(tables.setdefault(key, {})) - set(known[what]):
             sys.exit(f"{file}: not among the {what}: {', '.join(sorted(unknown))}")
     return tables
 
 
-def page(out: Path, known: dict, explanations: dict) -> str:
-    text = (HEAD + scenarios_section(out / "scenarios", sorted(known["scenarios"]),
-                                     explanations["scenarios"])
-            + findings_section(out / "findings", sorted(known["findings"]), known["caveats"],
-                               explanations["findings"]))
+def page(out: Path, known: dict, notes: dict, before: str) -> str:
+    """`before` is the present text of the page, which provides the sections without results."""
+    kept = {each.split("\n")[0]: "\n## " + each for each in before.split("\n## ")[1:]}
+    text = HEAD
+    for what, (title, *_) in COMPARISONS.items():
+        text += (comparison_section(what, out / what, notes) if (out / what).exists() else
+                 kept.get(title, ""))
+    text += (findings_section(out / "findings", sorted(known["findings"]), known["caveats"],
+                              notes["findings"]) if (out / "findings").exists() else
+             kept.get("Findings", ""))
     return re.sub(r"\n{3,}", "\n\n", text)

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <sys/socket.h>
 
 #include <algorithm>
 
@@ -57,6 +58,12 @@ DriverMessage creation_of(sim::Fiber& fiber, std::string_view kind,
         creation.add(value);
     }
     return creation;
+}
+
+/// serve::is_listened_on() would already be true between the calls bind() and listen().
+bool accepts_connections(const RealAddress& address) {
+    const OwnedDescriptor probe(socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0));
+    return serve::connect_socket(probe, address.ip, address.port) == 0;
 }
 
 OnResponse watch_request(const std::shared_ptr<ClientJvm>& jvm, model::BrokerId broker,
@@ -115,8 +122,7 @@ std::shared_ptr<ClientJvm> JavaClients::jvm_of(sim::Fiber& fiber,
                               "lost its JVM, which ended with status {}. Its log ends with:\n{}",
                               *status, last_lines_of(folder_ / (name + ".log"))));
     });
-    while (!serve::is_listened_on(jvm->driver.ip, jvm->driver.port))
-        fiber.sleep(sim::Duration::milliseconds(2));
+    while (!accepts_connections(jvm->driver)) fiber.sleep(sim::Duration::milliseconds(2));
     return jvm;
 }
 

@@ -45,6 +45,19 @@ TEST(RealRefusals, allow_faults_of_disks_and_clocks_in_virtual_time_but_no_damag
         HasSubstr("cannot be damaged"));
 }
 
+TEST(RealRefusals, for_java_clients_concern_only_the_clients) {
+    Plan plan = plan_in_library("corrupt_record");
+    plan.clients = "java:4.4.0";
+    const auto refusals = [&](Clock clock) {
+        return to_string(refusals_of_real_parts(plan, "x.toml", clock));
+    };
+    plan.cluster.bug = model::PlantedBug::kAcknowledgeBeforeIsr;
+    EXPECT_EQ(refusals(Clock::kVirtual), "");
+    EXPECT_THAT(refusals(Clock::kReal), HasSubstr("only in virtual time"));
+    plan.cluster.bug = model::PlantedBug::kAutoCommitAhead;
+    EXPECT_THAT(refusals(Clock::kVirtual), HasSubstr("a planted bug of a client"));
+}
+
 TEST(RealRefusals, in_real_time_allow_a_fault_of_clocks_only_if_it_can_hit_no_node) {
     for (const Target target : {"producer-1", "clients", "member(billing, 0)"})
         EXPECT_EQ(refusals_with(fault::ClockJump{target, 1_s}), "") << target;

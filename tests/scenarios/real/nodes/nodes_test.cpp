@@ -102,6 +102,8 @@ TEST(KafkaChoice, is_a_version_with_three_numbers_or_else_a_folder) {
     EXPECT_EQ(parse_kafka_choice("kafka:4.5.0-rc1"), KafkaChoice{.version = "4.5.0-rc1"});
     EXPECT_EQ(parse_kafka_choice("kafka:4.4.0/libs"), KafkaChoice{.folder = "4.4.0/libs"});
     EXPECT_EQ(parse_kafka_choice("kafka:4.4"), KafkaChoice{.folder = "4.4"});
+    EXPECT_EQ(to_string(parse_kafka_choice("java:4.4.0", true).value()), "java:4.4.0");
+    EXPECT_FALSE(parse_kafka_choice("kafka:4.4.0", true));
     for (const char* text : {"", "kafka:", "4.4.0", "localhost:9092"}) {
         EXPECT_FALSE(parse_kafka_choice(text)) << text;
     }

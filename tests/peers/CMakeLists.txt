@@ -10,3 +10,7 @@ foreach(name IN ITEMS audit confirm junit real_nodes real_view security streams 
   set_tests_properties(peers_${name} PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 900
                        ENVIRONMENT "PYTHONPATH=${modules}")
 endforeach()
+
+# The programs mostly wait for Kafka's default timeouts.
+assize_script_test(peers_reproductions SCRIPT reproductions_test.py LABEL peers)
+set_tests_properties(peers_reproductions PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 1800)

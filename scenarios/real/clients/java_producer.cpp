@@ -241,6 +241,14 @@ std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,
         fact.base_sequence = stamp->base_sequence->value();
     }
     emit(fact, sends);
+    // If a batch expires between its removal from the queue and its sending, the producer reports
+    // it as failed, but still sends it (Sender.sendProducerData).
+    if (open.empty() && acks_ != 0) {
+        batch->has_ended = true;
+        emit(model::ProducerBatchFailed{partition, batch->number, batch->records,
+                                        to_string(ErrorCode::kRequestTimedOut), true},
+             sends);
+    }
     return batch;
 }
 

@@ -27,7 +27,7 @@ namespace {
 void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Disk& disk,
                          ReplicaFiles& replica) {
     const bool is_real = nodes.node(replica.broker).has_current_files();
-    const std::filesystem::path real = nodes.folder() / (data_folder_of(replica.broker) + folder);
+    const std::filesystem::path real = nodes.folder() / in_data_folder(replica.broker, folder);
     std::error_code error;
     if (is_real ? !std::filesystem::exists(real, error) : !disk.exists(folder)) return;
     if (replica.files) replica.error = "it is in two log directories";

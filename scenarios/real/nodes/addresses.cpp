@@ -11,6 +11,9 @@
 #include <cerrno>
 #include <cstring>
 
+#include "model/rpc/resolve.h"
+#include "model/zookeeper/protocol.h"
+#include "model/zookeeper/zab/options.h"
 #include "sim/invariant.h"
 
 namespace assize::scenarios::real {
@@ -44,7 +47,10 @@ sim::Result<Addresses, std::string> Addresses::without_ports(const model::Cluste
 
 sim::Result<Addresses, std::string> Addresses::in_folder(const model::ClusterConfig& cluster) {
     Addresses made = TRY(without_ports(cluster));
-    made.ports_ = {9092, 9093, 2181, 2888, 3888};
+    made.ports_ = {model::rpc::kBrokerPort.value(), model::rpc::kControllerPort.value(),
+                   model::zookeeper::kClientPort.value(),
+                   model::zookeeper::zab::kQuorumPort.value(),
+                   model::zookeeper::zab::kElectionPort.value()};
     made.folder_ = TRY(make_private_folder());
     return made;
 }

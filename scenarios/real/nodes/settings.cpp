@@ -44,12 +44,6 @@ void append_to_list(std::string& list, const std::string& item) {
     list += (list.empty() ? "" : ",") + item;
 }
 
-/// Returns the folder that stands for a path of the node's simulated disk. The paths in disk faults
-/// then mean the same as in the model. The result is never outside of the node's data folder.
-std::string in_data_folder(std::string_view node, const std::string& path) {
-    return data_folder_of(node) + (std::filesystem::path("/") / path).lexically_normal().string();
-}
-
 void set_folders(model::config::Settings& file, const model::config::BrokerConfig& config,
                  const std::string& node) {
     if (config.metadata_log_dir)
@@ -103,6 +97,10 @@ std::vector<std::string> refused_settings(const model::ClusterConfig& cluster) {
 
 std::string data_folder_of(std::string_view node) {
     return fmt::format("./data/{}", node);
+}
+
+std::string in_data_folder(std::string_view node, const std::string& path) {
+    return data_folder_of(node) + (std::filesystem::path("/") / path).lexically_normal().string();
 }
 
 model::config::Settings kafka_settings(const model::ClusterConfig& cluster,

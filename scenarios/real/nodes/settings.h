@@ -24,6 +24,9 @@ inline constexpr const char* kFolderOfZooKeeper = "/zookeeper";  // In its data 
 
 /// Returns the folder for all data of a node, relative to the folder of the nodes.
 std::string data_folder_of(std::string_view node);
+/// Returns the folder that stands for a path of the node's simulated disk. The paths in disk faults
+/// then mean the same as in the model. The result is never outside of the node's data folder.
+std::string in_data_folder(std::string_view node, const std::string& path);
 
 /// Returns the server.properties of a node. They are the settings of the simulated node, with the
 /// addresses of this run and with directories inside data_folder_of(). To save CPU time and memory,

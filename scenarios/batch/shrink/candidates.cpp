@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "scenarios/batch/shrink/ordinary.h"
 #include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/shrink/simplify.h"
 
@@ -15,6 +16,7 @@ constexpr Simplification kShortenings[]{{end_earlier}, {begin_earlier}, {send_le
 constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .runs_plan = true},
                                            {simplify_clients},
                                            {reset_cluster},
+                                           {make_ordinary},
                                            {.candidates = name_targets, .runs_plan = true},
                                            {narrow_rules},
                                            {round_fault_times},
@@ -22,6 +24,8 @@ constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .r
                                            {remove_faults_and_reseed}};
 
 bool keeps_fixed_parts(const Plan& plan, const Plan& candidate, Fixed fixed) {
+    // Without this rule, shrinking could add and remove the same replicas forever.
+    if (loses_third_replica(plan, candidate)) return false;
     if (fixed == Fixed::kNothing) return true;
     if (candidate.cluster != plan.cluster || candidate.link != plan.link ||
         candidate.rack_links != plan.rack_links || candidate.security != plan.security) {
@@ -86,6 +90,9 @@ std::optional<Plan> Candidates::generate() {
     const Simplification& simplification =
         step_ < first_parts ? kShortenings[step_] : kClarifications[step_ - end_of_parts];
     if (simplification.runs_plan && !options_.may_run_plan) return std::nullopt;
+    // A user who fixes the setup asks what the given kinds of faults do to that setup.
+    if (simplification.candidates == make_ordinary && options_.fixed != Fixed::kNothing)
+        return std::nullopt;
     if (!simplified_) simplified_ = simplification.candidates(plan_);
     if (position_ >= simplified_->size()) return std::nullopt;
     return std::move((*simplified_)[position_++]);

@@ -1,5 +1,7 @@
 #include "scenarios/batch/shrink/removal.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <functional>
@@ -88,30 +90,31 @@ void remove_pairs_of_zookeepers(Plan& plan, std::size_t begin, std::size_t end) 
 
 // --- The Kafka settings of the cluster, the nodes, the topics and the clients.
 
-using SettingsVisitor = std::function<void(model::config::Settings&)>;
+using SettingsVisitor = std::function<void(model::config::Settings&, const std::string& owner)>;
 
 /// Calls `visit` on `settings`, with the keys in `defaults` temporarily taken out. Every plan file
 /// has these keys, so the shrinker must not see them and try to remove them.
-void visit_without(model::config::Settings& settings,
+void visit_without(model::config::Settings& settings, const std::string& owner,
                    std::span<const format::ConsumerDefault> defaults,
                    const SettingsVisitor& visit) {
     model::config::Settings hidden;
     for (const auto& each : defaults) hidden.insert(settings.extract(each.key));
-    visit(settings);
+    visit(settings, owner);
     settings.merge(hidden);
 }
 
 void each_settings(Plan& plan, const SettingsVisitor& visit) {
-    visit(plan.cluster.settings);
-    for (model::NodeConfig& node : plan.cluster.nodes) visit(node.settings);
-    for (TopicPlan& topic : plan.topics) visit(topic.config);
-    for (ProducerPlan& producer : plan.producers) visit(producer.config);
+    visit(plan.cluster.settings, "all nodes");
+    for (model::NodeConfig& node : plan.cluster.nodes) visit(node.settings, node.name());
+    for (TopicPlan& topic : plan.topics) visit(topic.config, "topic " + topic.name);
+    for (ProducerPlan& producer : plan.producers) visit(producer.config, producer.name);
     for (ConsumerPlan& consumer : plan.consumers) {
-        visit_without(consumer.config, format::kDefaultsOfConsumers, visit);
+        visit_without(consumer.config, consumer.name, format::kDefaultsOfConsumers, visit);
     }
     for (PipelinePlan& pipeline : plan.pipelines) {
-        visit_without(pipeline.consumer_config, format::kDefaultsOfPipelines, visit);
-        visit(pipeline.producer_config);
+        visit_without(pipeline.consumer_config, "the consumers of " + pipeline.name,
+                      format::kDefaultsOfPipelines, visit);
+        visit(pipeline.producer_config, "the producers of " + pipeline.name);
     }
 }
 
@@ -126,18 +129,12 @@ model::config::Settings::node_type take_heartbeat(model::config::Settings& setti
 }
 
 std::size_t count_settings(const Plan& plan) {
-    std::size_t count = 0;
-    Plan copy = plan;
-    each_settings(copy, [&](model::config::Settings& each) {
-        take_heartbeat(each);
-        count += each.size();
-    });
-    return count;
+    return names_of_settings(plan).size();
 }
 
 void remove_settings(Plan& plan, std::size_t begin, std::size_t end) {
     std::size_t number = 0;
-    each_settings(plan, [&](model::config::Settings& settings) {
+    each_settings(plan, [&](model::config::Settings& settings, const std::string&) {
         auto heartbeat = take_heartbeat(settings);
         std::erase_if(settings, [&](const auto&) {
             const std::size_t mine = number++;
@@ -357,6 +354,17 @@ std::size_t count_records(const Plan& plan) {
     std::size_t count = 0;
     for (const ProducerPlan& producer : plan.producers) count += producer.sends.size();
     return count;
+}
+
+std::vector<std::string> names_of_settings(const Plan& plan) {
+    std::vector<std::string> names;
+    Plan copy = plan;
+    each_settings(copy, [&](model::config::Settings& settings, const std::string& owner) {
+        take_heartbeat(settings);
+        for (const auto& each : settings)
+            names.push_back(fmt::format("{}={} on {}", each.first, each.second, owner));
+    });
+    return names;
 }
 
 std::span<const Parts> all_parts() {

@@ -2,7 +2,9 @@
 
 #include <cstddef>
 #include <span>
+#include <string>
 #include <string_view>
+#include <vector>
 
 #include "scenarios/plan/plan.h"
 
@@ -22,6 +24,9 @@ std::size_t count_records(const Plan& plan);
 /// Returns all types of parts. They are ordered by how much their removal speeds up later runs,
 /// with the largest gain first.
 std::span<const Parts> all_parts();
+
+/// Returns a text such as "acks=1 on producer-1" for each part of the type "settings", in order.
+std::vector<std::string> names_of_settings(const Plan& plan);
 
 /// Returns the plan without the parts in [begin, end), and without references to them.
 Plan without(const Plan& plan, const Parts& parts, std::size_t begin, std::size_t end);

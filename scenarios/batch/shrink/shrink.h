@@ -50,10 +50,10 @@ struct ShrinkOptions {
 };
 
 /// Removes the faults, clients, records, partitions, nodes and settings that the failure does not
-/// need, and then shortens times. Each step preserves the property and the signature of the
-/// failure, so the cause stays the same, whether it is known or not. Faults that remain but have no
-/// effect are marked as optional.
-/// Requires: The plan fails with `failure`.
+/// need, prefers ordinary events (see ordinary.h), and then shortens times. Each step preserves the
+/// property and the signature of the failure, so the cause stays the same, whether it is known or
+/// not. Faults that remain but have no effect are marked as optional. Requires: The plan fails with
+/// `failure`.
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options);
 
 /// Returns the faults that the plan needs to violate the guarantee `property`, each with the range

@@ -2,7 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <variant>
+
 #include "scenarios/batch/attempt.h"
+#include "scenarios/batch/shrink/ordinary.h"
 #include "scenarios/batch/shrink/removal.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/generate/swarm/swarm.h"
@@ -71,6 +75,51 @@ TEST(Shrink, a_fault_that_stays_but_hits_nothing_is_no_error_of_the_shrunk_plan)
     const RunResult after = run(shrunk.plan);
     EXPECT_TRUE(after.errors.empty());
     EXPECT_EQ(after.trace_hash, before.trace_hash);
+}
+
+/// Returns a plan with one broker, a power loss, a crash of a producer and a late response.
+Plan unusual_plan() {
+    Plan plan = small_plan();
+    plan = without(plan, *std::ranges::find(all_parts(), "brokers", &Parts::name), 1, 3);
+    plan.faults = {
+        fault_at(1_s, fault::PowerLoss{"broker-1"}), fault_at(1_s, fault::Crash{"producer-1"}),
+        fault_at(1_s, fault::Message{
+                          .api = "Produce", .fate = fault::Message::Fate::kDelay, .by = 40_s})};
+    return plan;
+}
+
+/// Accepts each candidate that keeps the topics, the producers and the faults, until none is left.
+Plan shrunk_without_runs(Plan plan, Fixed fixed) {
+    for (int steps = 0; steps < 1000; ++steps) {
+        const Plan before = plan;
+        Candidates candidates(plan, {.fixed = fixed});
+        for (auto next = candidates.next(1); !next.empty(); next = candidates.next(1)) {
+            if (next[0].faults.size() < plan.faults.size() || next[0].topics.empty() ||
+                next[0].phases != plan.phases)
+                continue;
+            plan = next[0];
+            candidates.accept(plan, 0);
+        }
+        if (plan == before) return plan;
+    }
+    ADD_FAILURE() << "the steps undo each other";
+    return plan;
+}
+
+TEST(Shrink, ends_with_three_replicas_and_ordinary_faults) {
+    ASSERT_EQ(unusual_plan().topics.at(0).replication_factor, 1);
+    const Plan plan = shrunk_without_runs(unusual_plan(), Fixed::kNothing);
+    EXPECT_EQ(plan.topics.at(0).replication_factor, kUsualReplicas);
+    EXPECT_TRUE(std::holds_alternative<fault::ShutDown>(plan.faults.at(0).action));
+    // A producer has no clean shutdown.
+    EXPECT_TRUE(std::holds_alternative<fault::Crash>(plan.faults.at(1).action));
+    EXPECT_TRUE(std::get<fault::Message>(plan.faults.at(2).action).fate ==
+                fault::Message::Fate::kDrop);
+}
+
+TEST(Shrink, keeps_the_kinds_of_faults_if_the_cluster_is_fixed) {
+    const Plan plan = shrunk_without_runs(unusual_plan(), Fixed::kCluster);
+    EXPECT_TRUE(std::holds_alternative<fault::PowerLoss>(plan.faults.at(0).action));
 }
 
 TEST(Shrink, tries_only_plans_that_are_the_same_in_a_file) {

@@ -7,6 +7,7 @@ function(embed_text file)
 endfunction()
 embed_text(real/clients/Driver.java)
 embed_text(real/nodes/pom.xml)
+embed_text(tools/confirm/guarantees.tsv)
 embed_text(tools/info/init.toml)
 
 # The library that other projects link (docs/embedding.md).

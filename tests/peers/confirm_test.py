@@ -34,8 +34,17 @@ class KnownBug(unittest.TestCase):
             self.assertEqual(found["replayable"], found["clock"] == "virtual")
             shown = f"seed {found['seed']}" if found["replayable"] else "1 of [12]"
             self.assertRegex(page.read_text("utf-8"), rf"`{CAVEAT}`\].* {shown} .* holds ")
-            self.assertIn("was written twice",
-                          Path(scratch, "confirmed", f"{CAVEAT}.md").read_text("utf-8"))
+            report = Path(scratch, "confirmed", f"{CAVEAT}.md").read_text("utf-8")
+            report = " ".join(report.split())
+            for part in ("was written twice", "exactly one copy of each message",
+                         "5 (incoming seq. number)", "| yes | step 1 |",
+                         "| no | a crash instead of a clean shutdown in step 3 |",
+                         "Three replicas prevent it"):
+                self.assertIn(part, report)
+            has_java = found["clock"] == "virtual"
+            self.assertEqual(found["versions"]["clients"], kafka_jars.VERSION if has_java else None)
+            self.assertEqual("ProducerId set to 0 with epoch 1" in report, has_java)
+            self.assertEqual("the clients were models" in report, not has_java)
             log = Path(found["folder"], found["attempts"][-1]["run"], "nodes/broker-1.log")
             self.assertEqual(log.read_text("utf-8").count("Kafka Server started"), 2)
 

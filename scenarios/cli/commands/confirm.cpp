@@ -26,6 +26,14 @@ void add_confirm(Command& command) {
             const auto parsed = real::parse_kafka_choice(on);
             return parsed ? std::string() : parsed.error();
         });
+    command
+        .option("--clients", "java:VERSION|java:FOLDER|model", options.clients,
+                "The clients (default: those that the plan names, or the Java clients of the "
+                "release of --on. If these cannot run the plan, the model's clients)")
+        ->check([](const std::string& clients) {
+            const auto parsed = real::parse_kafka_choice(clients, true);
+            return parsed || clients == "model" ? std::string() : parsed.error();
+        });
     command.flag("--real-time", options.real_time,
                  "Run Kafka in real time. The seed then does not determine the run");
     add_jobs(command, options.jobs, "The number of parallel attempts (default: 1)");

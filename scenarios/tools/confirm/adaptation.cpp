@@ -1,10 +1,14 @@
 #include "scenarios/tools/confirm/adaptation.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <array>
 #include <numeric>
 #include <utility>
 
+#include "scenarios/batch/shrink/ordinary.h"
+#include "scenarios/batch/shrink/removal.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/real/refusals.h"
 #include "scenarios/run/run.h"
@@ -109,7 +113,56 @@ std::optional<Control> control_for(const Plan& plan, const Anomaly& anomaly) {
     return second_best;
 }
 
+/// Returns true if no rehearsal shows the anomaly. Returns std::nullopt if the plan is invalid, or
+/// if a rehearsal without a verdict leaves the question open.
+std::optional<bool> prevents(Plan plan, const Anomaly& anomaly) {
+    for (FaultPlan& fault : plan.faults) fault.optional = true;
+    if (!read_plan(to_toml(plan), "")) return std::nullopt;
+    bool is_decided = true;
+    for (int number = 0; number < kRehearsals; ++number) {
+        const RunResult result = rehearse(plan, number);
+        if (result.lacks_verdict())
+            is_decided = false;
+        else if (shows(anomaly, result.verdict))
+            return false;
+    }
+    return is_decided ? std::optional(true) : std::nullopt;
+}
+
 }  // namespace
+
+std::vector<Condition> conditions_of(const Plan& plan, const Anomaly& anomaly,
+                                     const std::function<bool()>& interrupted) {
+    using enum Condition::Kind;
+    std::vector<Condition> conditions;
+    const auto add = [&](Condition condition, const Plan& changed) {
+        if (!interrupted()) condition.is_required = prevents(changed, anomaly);
+        conditions.push_back(std::move(condition));
+    };
+    for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+        add({.kind = kFault, .fault = i}, control_without(plan, i).plan);
+        const auto milder = milder_form_of(plan.faults[i].action, plan);
+        if (!milder || conditions.back().is_required == false) continue;
+        Plan changed = plan;
+        changed.faults[i].action = milder->action;
+        add({kSeverity, std::string(milder->words), i}, changed);
+    }
+    const Parts& settings = *std::ranges::find(all_parts(), "settings", &Parts::name);
+    const std::vector<std::string> names = names_of_settings(plan);
+    for (std::size_t i = 0; i < names.size(); ++i) {
+        // The internal topics get their default together with the brokers that it needs, below.
+        if (names[i].find(".replication.factor=") == std::string::npos ||
+            names[i].starts_with("default."))
+            add({kSetting, names[i]}, without(plan, settings, i, i + 1));
+    }
+    for (const auto& feature : plan.cluster.features) {
+        Plan changed = plan;
+        changed.cluster.features.erase(feature.first);
+        add({kSetting, fmt::format("the feature {}={}", feature.first, feature.second)}, changed);
+    }
+    if (const Plan three = with_three_replicas(plan); three != plan) add({kFewReplicas}, three);
+    return conditions;
+}
 
 sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, Clock clock,
                                         std::string_view caveat) {

@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -61,5 +63,25 @@ struct Obstacle {
 /// Requires: no other simulation exists in this thread.
 sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, Clock clock,
                                         std::string_view caveat = {});
+
+/// Something unusual in a plan, and whether the model needs it to show the anomaly.
+struct Condition {
+    enum class Kind : std::uint8_t { kFault, kSeverity, kSetting, kFewReplicas };
+    Kind kind;
+    /// The setting, or MilderFault::words. Empty for the other kinds.
+    std::string words = {};
+    std::size_t fault = 0;  // For kFault and kSeverity, the index in Plan::faults.
+    /// True if no rehearsal shows the anomaly without this condition, and false if one does. Empty
+    /// if that is unknown, for example because the plan is invalid without the condition.
+    std::optional<bool> is_required = std::nullopt;
+};
+
+/// Rehearses the plan without each fault, with each fault in a milder form, with each setting at
+/// its default, and with three replicas. Only one thing is changed at a time. That takes up to
+/// kRehearsals runs for each condition. The remaining conditions stay unknown once `interrupted`
+/// returns true.
+/// Requires: no other simulation exists in this thread.
+std::vector<Condition> conditions_of(const Plan& plan, const Anomaly& anomaly,
+                                     const std::function<bool()>& interrupted);
 
 }  // namespace assize::scenarios::confirm

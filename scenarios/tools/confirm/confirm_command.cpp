@@ -25,6 +25,7 @@
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/real/refusals.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/confirm/confirmation.h"
 #include "scenarios/tools/confirm/run_on_kafka.h"
@@ -126,8 +127,9 @@ void say_if_real_run(const std::string& folder, const CommonOptions& common) {
             run ? violations_in_words(run->summary.verdict, "it violated") : "it had no verdict"));
 }
 
-/// If `on` is empty, sets it to the Kafka that the plan names, or to the default for the plan.
-sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock, std::string& on) {
+/// If `options` lacks --on or --clients, fills in the choice of the plan. --on always gets a value.
+sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock,
+                                                ConfirmOptions& options) {
     std::error_code ignored;
     if (std::filesystem::exists(std::filesystem::path(choice.path) / kHuntFile, ignored))
         return sim::Failure(needs_plan_of_hunt(choice.path));
@@ -144,12 +146,38 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock, 
     choice.path = plan_path_of(choice.path);
     if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
     const auto plan = TRY(load_plan(choice));
-    if (on.empty()) on = plan.on.value_or(to_string(real::default_kafka_for(plan.cluster)));
+    if (options.on.empty())
+        options.on = plan.on.value_or(to_string(real::default_kafka_for(plan.cluster)));
+    if (options.clients.empty()) options.clients = plan.clients.value_or("");
     return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
         const bool is_refused = why.kind == Obstacle::Kind::kRefused;
         return LoadError{is_refused ? ExitCode::kBadInput : ExitCode::kNothingRan,
                          to_string(why.reasons)};
     });
+}
+
+/// Finds the nodes and the clients that `options` names. By default, the clients are the Java
+/// clients of the nodes' release, or the model's clients if the Java clients cannot run the plan.
+sim::Result<void, LoadError> find_real_parts(Confirmation& all, const ConfirmOptions& options,
+                                             const CommonOptions& common) {
+    all.on = options.on;
+    Plan plan = all.adaptation.plan;
+    if (options.clients.empty())
+        plan.clients = "java" + all.on.substr(all.on.find(':'));
+    else if (options.clients != "model")
+        plan.clients = options.clients;
+    const auto refusals = real::refusals_of_real_parts(plan, options.path, all.clock);
+    if (!refusals.empty()) {
+        if (!options.clients.empty()) return sim::Failure(bad_input(to_string(refusals)));
+        plan.clients.reset();
+        all.fallback =
+            fmt::format("The model's clients are used, because {}.", refusals.front().message);
+    }
+    all.kafka = TRY(find_kafka(all.on, plan, common));
+    if (!plan.clients) return {};
+    all.clients = *plan.clients;
+    all.clients_version = TRY(find_kafka(all.clients, plan, common, true)).version;
+    return {};
 }
 
 /// Writes the plans. First removes the files of an earlier confirmation, because they would look
@@ -182,8 +210,9 @@ sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptio
 
 ChildRun child_on_kafka(const Confirmation& all, const std::string& name, std::string_view file,
                         std::uint64_t seed) {
-    ChildRun child{all.folder / name,
-                   {all.folder / file, "--seed", seed_text(seed), "--on", all.on}};
+    ChildRun child{
+        all.folder / name,
+        {all.folder / file, "--seed", seed_text(seed), "--on", all.on, "--clients", all.clients}};
     if (all.clock == Clock::kReal) child.arguments.emplace_back("--real-time");
     return child;
 }
@@ -229,6 +258,7 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
         fmt::format(
             "Looking for this anomaly on Kafka {}: {}. The model shows it with {} of {} seeds.",
             all.kafka.version, to_words(adaptation.anomaly), adaptation.shown, kRehearsals));
+    if (!all.fallback.empty()) say(common, all.fallback);
     for (const std::string& change : adaptation.changes)
         say(common, fmt::format("The plan was changed for real processes: {}.", change));
     if (adaptation.shown * 2 < kRehearsals) {
@@ -240,7 +270,7 @@ void say_adaptation(const Confirmation& all, const CommonOptions& common) {
 }
 
 ExitCode say_result(const Confirmation& all, bool is_saved, const CommonOptions& common) {
-    reports::Document document = confirm_document(all);
+    reports::Document document = confirm_document(all, reports::Document::Level::kDetail);
     if (is_saved) document.code("Report", all.folder / "confirm.html");
     if (!common.quiet) fmt::print(stderr, "\n");
     print_document(document, common);
@@ -258,23 +288,21 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
     say_if_real_run(choice->path, common);
     const Clock clock = choose_clock(options.real_time);
-    std::string on = options.on;
-    auto adaptation = adapt_chosen(*choice, clock, on);
+    ConfirmOptions chosen = options;
+    auto adaptation = adapt_chosen(*choice, clock, chosen);
     if (!adaptation) return print_error(adaptation.error());
     const Plan& plan = adaptation->plan;
-    auto kafka = find_kafka(on, plan, common);
-    if (!kafka) return print_error(kafka.error());
-    Confirmation all{
-        .command =
-            fmt::format("assize confirm {}{}{} --on {} --attempts {}{}", for_shell(options.path),
-                        options.seed.empty() ? "" : " --seed " + options.seed, set_options(*choice),
-                        for_shell(on), options.attempts, options.real_time ? " --real-time" : ""),
-        .on = on,
-        .clock = clock,
-        .folder =
-            std::filesystem::path(options.out) / ("confirm-" + run_name(plan.scenario, plan.seed)),
-        .adaptation = *adaptation,
-        .kafka = std::move(*kafka)};
+    Confirmation all{.clock = clock,
+                     .folder = std::filesystem::path(options.out) /
+                               ("confirm-" + run_name(plan.scenario, plan.seed)),
+                     .adaptation = *adaptation};
+    if (const auto found = find_real_parts(all, chosen, common); !found)
+        return print_error(found.error());
+    all.command = fmt::format(
+        "assize confirm {}{}{} --on {}{} --attempts {}{}", for_shell(options.path),
+        options.seed.empty() ? "" : " --seed " + options.seed, set_options(*choice),
+        for_shell(all.on), options.clients.empty() ? "" : " --clients " + for_shell(all.clients),
+        options.attempts, options.real_time ? " --real-time" : "");
     const auto lock = lock_folder(all.folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     say_adaptation(all, common);
@@ -286,6 +314,11 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     if (done) done = run_attempts(all, options, common);
     if (done) done = run_control(all, common);
     if (!done) return print_error_lines(ExitCode::kCannotWrite, done.error());
+    if (all.shown() && all.adaptation.shown > 0) {
+        say(common, "Asking the model which faults and settings are required.");
+        all.conditions =
+            conditions_of(plan, all.adaptation.anomaly, InterruptGuard::is_interrupt_requested);
+    }
     done = write_report(all);
     const ExitCode code = say_result(all, done.has_value(), common);
     return done ? code : print_error_lines(ExitCode::kCannotWrite, done.error());

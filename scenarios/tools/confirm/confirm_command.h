@@ -13,6 +13,8 @@ inline constexpr int kAttemptsMost = 1000;
 struct ConfirmOptions : PlanOptions {
     /// The value of --on. If empty, Plan::on is used, or else the release that the model follows.
     std::string on = {};
+    /// The value of --clients. If empty, Plan::clients is used, or else the Java clients of `on`.
+    std::string clients = {};
     bool real_time = false;
     int attempts = 5;  // The most seeds to try.
     int jobs = 1;

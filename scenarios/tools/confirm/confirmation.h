@@ -19,17 +19,23 @@ inline constexpr const char* kControlPlanFile = "control.toml";
 
 /// The results that `assize confirm` has collected so far.
 struct Confirmation {
-    std::string command;  // The command line that repeats this confirmation.
-    std::string on;       // The value of --on, such as "kafka:4.4.0".
+    std::string command = {};       // The command line that repeats this confirmation.
+    std::string on = {};            // The value of --on, such as "kafka:4.4.0".
+    std::string clients = "model";  // The value of --clients.
+    std::optional<std::string> clients_version = {};  // Empty for the model's clients.
+    /// A sentence that says why the Java clients were not used, unless the user chose that.
+    std::string fallback = {};
     Clock clock = Clock::kVirtual;
     std::filesystem::path folder;
     Adaptation adaptation;
-    real::Distribution kafka;
+    real::Distribution kafka = {};
     SavedRun model = {};  // The simulated run of the adapted plan.
     /// The attempts, in the order of their seeds. Only the last one can show the anomaly. Only the
     /// attempt that example() returns keeps its KafkaRun::run.
     std::vector<KafkaRun> attempts = {};
     std::optional<KafkaRun> control = {};  // Empty until the control run has ended.
+    /// The result of conditions_of(). Empty unless both an attempt and the model show the anomaly.
+    std::optional<std::vector<Condition>> conditions = {};
 
     void add_attempt(KafkaRun attempt);
     /// Returns the most informative attempt. Returns null if no attempt has written a verdict.
@@ -56,27 +62,28 @@ struct Confirmation {
     /// cause is unknown, or if the caveat does not say where in Kafka the cause is
     /// (CaveatInfo::cause_in).
     const checkers::CaveatInfo* cause() const;
-    bool needs_java_client() const { return cause() && !cause()->client_does.empty(); }
-    /// Describes what the attempts cannot confirm. The attempts use real nodes but simulated
-    /// clients, so they cannot confirm a part of the cause that is in the Java client.
+    /// Returns true if a part of the cause is in the Java client, but the clients were simulated.
+    bool lacks_java_client() const {
+        return !clients_version && cause() && !cause()->client_does.empty();
+    }
+    /// Says which clients ran, and what the attempts cannot confirm if the clients were simulated.
     std::string clients_in_words() const;
     /// Returns the text of confirm.json.
     std::string json() const;
 };
 
-inline constexpr const char* kModelPicture = "model.svg";
-inline constexpr const char* kKafkaPicture = "kafka.svg";
-inline constexpr const char* kReportFiles[] = {"confirm.json", "confirm.html", "README.md",
-                                               kModelPicture, kKafkaPicture};
+inline constexpr const char* kReportFiles[] = {"confirm.json", "confirm.html", "README.md"};
 
 /// Describes the result of a run on Kafka, such as "Anomaly shown: record 5 was written twice."
 std::string result_in_words(const KafkaRun& real_run);
 
 /// Returns the report of a confirmation. It is written for a reader who knows Kafka but not Assize.
-reports::Document confirm_document(const Confirmation& confirmation);
+/// `evidence` is the level of the sections with the setup and the log lines, which are too wide for
+/// a terminal.
+reports::Document confirm_document(const Confirmation& confirmation,
+                                   reports::Document::Level evidence);
 
-/// Writes the report as README.md and confirm.html, and writes its two pictures. confirm.json is
-/// written last.
+/// Writes the report as README.md and confirm.html, and then writes confirm.json.
 /// Fails: a file cannot be written. The message has the file name and the system error.
 sim::Result<void, std::string> write_report(const Confirmation& confirmation);
 

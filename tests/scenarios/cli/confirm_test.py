@@ -98,16 +98,19 @@ class Confirm(WithStandIn):
                        for name in ("README.md", "confirm.html"))
         for text in (story, page):
             for part in ("may not reproduce it", "written twice", "the clients were models",
-                         "not a Kafka bug", "the faults start at", "0.000 ms is 2",
-                         *found["versions"].values()):
+                         "they run only in virtual time", "not a Kafka bug", "exactly one copy",
+                         "omits step 1", *filter(None, found["versions"].values())):
                 self.assertIn(part, text)
         self.assertRegex(story, r"\A# CONFIRMED: Kafka 4.4.0 showed the anomaly in attempt 1\n")
+        self.assertIsNone(found["versions"]["clients"])
+        self.assertRegex(story, r"\| 1 \| \d\d:\d\d:\d\d,\d{3} \| The network will drop ")
+        self.assertIn("| yes | step 1 |", story)
         self.assertNotIn("Reproduce", story)
         self.assertIn(r"Scenario: \<b>One\</b> \| two", story)
         self.assertIn("**This is not a Kafka bug", story)
         self.assertNotIn("<b>One", page)
         links = re.findall(r"\]\(<?(.*?)>?\)", story)
-        self.assertLessEqual({"model.svg", "kafka.svg"}, set(links))
+        self.assertIn("model/small-7/report.html", links)
         self.assertEqual(set(links), set(re.findall(r'<a href="(.*?)"', page)))
         self.assertEqual([link for link in links if not self.written(link).exists()], [])
 
@@ -137,8 +140,9 @@ class Confirm(WithStandIn):
 
     def test_a_control_run_with_the_anomaly_is_a_warning(self):
         answer = self.confirm(self.plan(CRASH + WIPE), code=SHOWN)
-        self.assertIn("\nThe control run shows the anomaly too.", answer.stdout)
-        self.assertIn("**The control run shows", self.written("README.md").read_text("utf-8"))
+        self.assertIn("The control run shows the anomaly too.", " ".join(answer.stdout.split()))
+        self.assertRegex(self.written("README.md").read_text("utf-8"),
+                         r"\*\*A control run .* shows the anomaly too")
 
     def test_a_node_that_does_not_start_decides_nothing_and_no_earlier_attempt_stays(self):
         self.environment["STAND_IN_FAILURE"] = "the last words of the node"
@@ -170,7 +174,7 @@ class Confirm(WithStandIn):
                               stdout=subprocess.PIPE, stderr=subprocess.PIPE) as process:
             next(line for line in process.stderr if line.startswith("attempt-1"))
             process.send_signal(signal.SIGINT)
-            self.assertIn("was interrupted", process.communicate()[0])
+            self.assertIn("was interrupted", " ".join(process.communicate()[0].split()))
         self.assertEqual(process.returncode, 130)
         self.assertGreater(json.loads(self.written("confirm.json").read_bytes())["shown"], 0)
 
@@ -212,6 +216,9 @@ class Confirm(WithStandIn):
         self.assertIn("cannot be given", self.confirm("ignored-sync", code=REFUSED).stderr)
         self.assertIn("mean stale-min-isr", self.confirm("stale-min-isq", code=REFUSED).stderr)
         self.call(PROGRAM, "confirm", self.plan(DUPLICATE), "--on", "redpanda", code=USAGE)
+        self.confirm("small.toml", "--clients=python", code=USAGE)
+        self.assertIn("only in virtual time",
+                      self.confirm("small.toml", "--clients=java:4.4.0", code=REFUSED).stderr)
         self.environment.update(JAVA_HOME="", PATH="")
         self.assertIn("Java", self.confirm("small.toml", code=NO_JAVA).stderr)
         self.assertFalse((self.folder / "out").exists())
@@ -243,7 +250,7 @@ class Fidelity(WithStandIn):
         self.fidelity("page", explanations=f'causes.{name} = "The log says so."')
         self.assertIn(f"](confirmed/{name}.md) | both |", self.page())
         text = " ".join(own.read_text("utf-8").split())
-        for part in (f"assize confirm {name} ", "**1 of 1**", "of the cause is in the client",
+        for part in (f"assize confirm {name} ", "in attempt 1", "the clients were models",
                      "The log says so.", "was written twice"):
             self.assertIn(part, text)
         self.assertNotIn(str(self.folder), text)

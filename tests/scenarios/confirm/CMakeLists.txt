@@ -6,6 +6,7 @@ assize_test(
   adaptation_test.cpp
   anomaly_test.cpp
   confirmation_test.cpp
+  log_lines_test.cpp
   DEPENDS
   assize_tools
   GTest::gmock)

@@ -5,6 +5,8 @@
 
 #include <nlohmann/json.hpp>
 
+#include "scenarios/tools/confirm/bug_report.h"
+
 namespace assize::scenarios::confirm {
 namespace {
 
@@ -45,6 +47,16 @@ TEST(ConfirmedSeed, is_missing_if_no_attempt_shows_the_anomaly) {
               "Kafka 4.4.0 did not show the anomaly in 2 attempts; in 1 a fault had no effect");
     EXPECT_THAT(all.control_in_words(), HasSubstr("no attempt showed the anomaly"));
     EXPECT_TRUE(nlohmann::json::parse(all.json()).at("seed").is_null());
+}
+
+TEST(Quotations, depend_on_the_kind_of_violation_and_are_never_invented) {
+    const auto quoted = [](const char* property, const char* kind) {
+        return quotations_for({.symptoms = {{property, kind, checkers::Promise::kPromised}}}).at(0);
+    };
+    EXPECT_THAT(quoted("delivery.at-most-once", "duplicate-write"), HasSubstr("exactly one copy"));
+    EXPECT_THAT(quoted("delivery.at-most-once", "repeated-processing"),
+                HasSubstr("at-most-once delivery"));
+    EXPECT_THAT(quoted("quota.respected", "broken-quota"), HasSubstr("We know of no statement"));
 }
 
 }  // namespace

@@ -10,11 +10,13 @@
 #include "reports/story/fault_words.h"
 #include "reports/story/step_words.h"
 #include "reports/words/sentences.h"
+#include "scenarios/faults/triggers/event_trigger.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/confirm/log_lines.h"
+#include "sim/quantity_text.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios::confirm {
@@ -76,13 +78,23 @@ private:
 /// Unlike the story of a run, the steps omit no fault and merge no events, so that a reader can
 /// repeat them and can find each of them in the logs.
 void AttemptReport::find_steps() {
-    for (const reports::StoryEvents::Fault& each : events_.faults)
-        steps_.push_back({each.began, fault_sentence(events_, each), each.number});
+    for (const reports::StoryEvents::Fault& each : events_.faults) {
+        std::string sentence = fault_sentence(events_, each);
+        const FaultPlan& fault = plan_.faults.at(static_cast<std::size_t>(each.number));
+        if (const auto* trigger = std::get_if<AtEvent>(&fault.begins)) {
+            sentence +=
+                fmt::format(" The fault starts {} after this event: {}.",
+                            sim::to_words(trigger->then), scenarios::to_words(trigger->when));
+        }
+        steps_.push_back({each.began, sentence, each.number});
+    }
     for (const auto& [event, role] : events_.witness) {
         reports::EventSentence sentence = event_sentence(events_, event, role);
-        if (events_.log.kind_of(event).ends_with("_awaited"))
+        if (events_.log.kind_of(event).ends_with("_awaited")) {
             sentence.text =
-                "The run ends. " + reports::as_sentence(events_.headline.about->summary);
+                fmt::format("The run ends, and {}: {}.", events_.headline.about->summary,
+                            events_.headline.about->observed);
+        }
         if (sentence.rank != reports::StepRank::kNever &&
             std::ranges::count(steps_, event, &Step::event) == 0)
             steps_.push_back({event, sentence.text});
@@ -136,7 +148,7 @@ void AttemptReport::add_setup(reports::Document& page) const {
                         count_of(expected_sends({each}), "record"), fmt::join(topics, ", "),
                         each.resend ? ", and repeats failed sends" : "",
                         moment("starts", each.starts),
-                        moment("stops", until - plan_.phases.warm_up)),
+                        moment("sends the last one", until - plan_.phases.warm_up)),
             settings_of(each));
     }
     for (const ConsumerPlan& each : plan_.consumers) {
@@ -250,7 +262,8 @@ void AttemptReport::add_conditions(reports::Document& page) const {
     if (!rows.empty()) {
         page.paragraph(fmt::format(
             "Assize's model of Kafka shows the anomaly with {} of {} seeds. A fault or setting is "
-            "required if no seed shows the anomaly without it. Only one was changed at a time.",
+            "required if no seed shows the anomaly without it. Only one was changed at a time, and "
+            "the times of the steps stayed the same. With other times, less may be required.",
             all_.adaptation.shown, kRehearsals));
     }
     page.table({"required", "fault or setting"}, rows);

@@ -28,6 +28,11 @@ constexpr const char* kDocumentedGuarantees =
 #include "scenarios/tools/confirm/guarantees.tsv.inc"
     ;
 
+/// Indexed by Commits.
+constexpr const char* kCommitsInWords[] = {"commits before processing", "commits after processing",
+                                           "commits asynchronously after processing",
+                                           "commits automatically", "never commits"};
+
 /// Writes the sections about one run on Kafka. All times are those of its logs.
 class AttemptReport {
 public:
@@ -109,10 +114,6 @@ std::string AttemptReport::step_of(std::size_t fault) const {
 }
 
 void AttemptReport::add_setup(reports::Document& page) const {
-    constexpr const char* kCommits[] = {"commits before it processes the records",
-                                        "commits after it has processed the records",
-                                        "commits asynchronously after it has processed the records",
-                                        "commits automatically", "never commits"};
     std::vector<reports::Document::Row> rows;
     const auto add = [&](const std::string& name, const std::string& what,
                          const model::config::Settings& settings) {
@@ -154,12 +155,13 @@ void AttemptReport::add_setup(reports::Document& page) const {
     for (const ConsumerPlan& each : plan_.consumers) {
         const auto& member = each.membership;
         add(each.name,
-            fmt::format("It reads {}{}", fmt::join(subscribed_topics(plan_, each), ", "),
-                        !member ? "."
-                                : fmt::format(", and {}.{}{}",
-                                              kCommits[static_cast<std::size_t>(member->commits)],
-                                              moment("joins", member->joins),
-                                              moment("leaves", member->leaves))),
+            fmt::format(
+                "It reads {}{}", fmt::join(subscribed_topics(plan_, each), ", "),
+                !member ? "."
+                        : fmt::format(", and {}.{}{}",
+                                      kCommitsInWords[static_cast<std::size_t>(member->commits)],
+                                      moment("joins", member->joins),
+                                      moment("leaves", member->leaves))),
             settings_of(each));
     }
     for (const PipelinePlan& each : plan_.pipelines) {

@@ -6,7 +6,6 @@
 #include <cctype>
 #include <cstdio>
 #include <cstdlib>
-#include <ctime>
 #include <fstream>
 #include <optional>
 #include <string_view>
@@ -60,11 +59,15 @@ struct LogEntry {
 
 /// Parses the start of a text such as "2026-01-01 00:00:03,610".
 std::optional<std::int64_t> ms_of_date(const char* text) {
-    std::tm date{};
-    int ms = 0;
-    const char* rest = strptime(text, "%Y-%m-%d %H:%M:%S", &date);
-    if (!rest || std::sscanf(rest, "%*c%3d", &ms) != 1) return std::nullopt;
-    return std::int64_t{timegm(&date)} * 1000 + ms;
+    int year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0, ms = 0;
+    if (std::sscanf(text, "%4d-%2d-%2d %2d:%2d:%2d%*c%3d", &year, &month, &day, &hour, &minute,
+                    &second, &ms) != 7)
+        return std::nullopt;
+    // Years start in March here, so that a leap day is the last day of its year.
+    year -= month < 3 ? 1 : 0;
+    const std::int64_t days =
+        year * 365 + year / 4 - year / 100 + year / 400 + (153 * ((month + 9) % 12) + 2) / 5 + day;
+    return (((days * 24 + hour) * 60 + minute) * 60 + second) * 1000 + ms;
 }
 
 /// Reads the messages in a period. Only the first two lines of a message are kept, because the

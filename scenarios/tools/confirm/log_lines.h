@@ -9,7 +9,7 @@
 
 namespace assize::scenarios::confirm {
 
-/// Converts the times of a real run to those of its logs, which count milliseconds since 1970.
+/// Converts the times of a real run to those of its logs, in milliseconds since a fixed midnight.
 class LogClock {
 public:
     /// Reads clock.txt in the folder of the logs. Without that file, the run had virtual time.

@@ -24,15 +24,16 @@ tests/peers/fidelity.py findings
 ```
 
 These commands generate the three sections of this page. The first section compares the simulated
-nodes with [real nodes](../virtual-time.md), and the second compares the simulated clients with
-[Kafka's Java clients](../java-clients.md). The third shows which of our findings occur on Kafka.
+nodes with real nodes, and the second compares the simulated clients with Kafka's Java clients. The
+third shows which of our findings occur on Kafka. `docs/virtual-time.md` and `docs/java-clients.md`
+explain how the real processes run.
 """
 # The number of scenarios that each comparison draws, and the seed of the draw.
 DRAWS = {"scenarios": (40, 1), "clients": (30, 2)}
 COMPARISONS = {
     "scenarios": ("Nodes", "Kafka", "of the library",
-                  "Both runs use the simulated clients, and are checked using only what the clients "
-                  "saw (`--clients-only`)."),
+                  "Both runs use the simulated clients, and are checked using only what the "
+                  "clients saw (`--clients-only`)."),
     "clients": ("Clients", "Java", "of the library whose simulated run has a group, a transaction "
                 "or a retried batch", "Both runs use the simulated nodes.")}
 
@@ -83,8 +84,8 @@ class LeftOut:
 
     def totals(self) -> str:
         refused, others = (sum(map(len, each.values())) for each in (self.refused, self.others))
-        return (f"Assize rejected {refused} because real processes do not support them, and {others} "
-                "were not run or have no verdict.")
+        return (f"Assize rejected {refused} because real processes do not support them, "
+                f"and {others} were not run or have no verdict.")
 
     def lists(self) -> str:
         return groups("Rejected", self.refused) + groups("Not run", self.others)
@@ -137,19 +138,19 @@ def comparison_section(what: str, folder: Path, notes: dict) -> str:
         if not left_out.takes(name, model) and kafka and not left_out.takes(name, kafka):
             both[name] = model, kafka
     if not both:
-        return ""
+        return f"\n## {title}\n\n" + paragraph(left_out.totals()) + left_out.lists()
     differing = [name for name, (model, kafka) in both.items()
                  if violated(model["output"]) != violated(kafka["output"])]
     with_violation = sum(bool(violated(model["output"])) for name, (model, _) in both.items()
                          if name not in differing)
     first = notes["first"].get(what)
-    results = [paragraph(f"- **At first, {share(first, len(both))}** violated the same guarantees on "
-                         f"both sides. These differed: {', '.join(f'`{n}`' for n in first)}.", "  ")
-               ] if first else []
-    results.append(paragraph(
-        f"- **{'After our fixes, ' if first else ''}{share(differing, len(both))}** violate the same "
-        f"guarantees on both sides. Of these, {with_violation} violate at least one guarantee. We "
-        f"have no explanation for {len(set(differing) - set(notes[what]))} of the differences.", "  "))
+    unexplained = set(differing) - set(notes[what])
+    results = [f"**{'After our fixes, ' if first else ''}{share(differing, len(both))}** violate "
+               f"the same guarantees on both sides. Of these, {with_violation} violate at least "
+               f"one guarantee. We have no explanation for {len(unexplained)} of the differences."]
+    if first:
+        results.insert(0, f"**At first, {share(first, len(both))}** violated the same guarantees "
+                          f"on both sides. These differed: `{'`, `'.join(first)}`.")
     targets = [kafka["output"]["target"] for _, kafka in both.values()]
     releases = sorted({each.get("java_clients") or each["version"] for each in targets})
     rows = [scenario_row(name, *both[name], notes[what])
@@ -158,13 +159,13 @@ def comparison_section(what: str, folder: Path, notes: dict) -> str:
         f"\n## {title}\n",
         paragraph(f"We drew scenarios at random from those {population}, until {len(both)} had a "
                   f"verdict on both sides. No scenario was edited afterwards. {left_out.totals()}"),
-        "".join(results),
+        "".join(paragraph("- " + each, "  ") for each in results),
         paragraph(f"Each scenario ran once on each side. {method} The real processes were those of "
                   f"Kafka {' and '.join(releases)} on Java {targets[0]['java']}. Every violation "
-                  "counts, whether or not Kafka gives that guarantee for the scenario. Where a cell "
-                  f"has two figures, the first is for the model and the second is for {side}, both "
-                  "in seconds. The outage columns show the longest outage of the run, and a dash "
-                  "means less than one second."),
+                  "counts, whether or not Kafka gives that guarantee for the scenario. Where a "
+                  "cell has two figures, the first is for the model and the second is for "
+                  f"{side}, both in seconds. The outage columns show the longest outage of the "
+                  "run, and a dash means less than one second."),
         table(["scenario", "violated with the model", f"violated with {side}", "same",
                "write outage", "read outage", "CPU"], rows) + left_out.lists()])
 

@@ -82,7 +82,8 @@ class JavaClientsTest(unittest.TestCase):
     def test_a_known_bug_of_each_client_is_shown_and_recognised(self):
         for caveat in "epoch-bump-after-failed-send", "static-member-skips-second-round":
             verdict = self.verdict(caveat.replace("-", "_"))
-            self.assertIn(caveat, json.dumps([each.get("caveat") for each in verdict["properties"]]))
+            causes = [each.get("caveat") for each in verdict["properties"]]
+            self.assertIn(caveat, json.dumps(causes))
 
     def test_the_checkers_find_a_planted_bug_of_the_nodes(self):
         run = self.assize("run", "idempotent_retries", "--clients", "java:4.4.0",

@@ -78,6 +78,7 @@ private:
     void emit(const auto& fact, const std::vector<sim::Subject>& subjects) const {
         jvm_->incarnation.emit(fact, {.changed = sim::Changed::kYes, .subjects = subjects});
     }
+    sim::Instant now() const { return jvm_->incarnation.process().simulation().now(); }
     sim::NameId intern(std::string_view name) const {
         return jvm_->incarnation.process().simulation().trace().intern(name);
     }
@@ -88,6 +89,7 @@ private:
     const std::int8_t acks_ = static_cast<std::int8_t>(config_.acks);
     std::map<std::int64_t, OpenSend> open_;  // By the number of the send.
     std::uint64_t batches_ = 0;
+    std::optional<sim::Instant> timed_out_at_;  // The time of the last timeout of a request.
     std::pair<std::int64_t, std::int64_t> identity_{-1, -1};  // The producer id and its epoch.
     std::optional<ErrorCode> error_;  // Set while the producer must abort or be closed.
     bool is_fatal_ = false;
@@ -194,21 +196,24 @@ OnResponse JavaProducer::on_request(SeenRequest& seen) {
         }
     }
     if (request->acks == 0) return {};
-    return seen.then<wire::ProduceResponse>([this, alive = std::weak_ptr(endings_),
-                                             batches](const auto& response) {
-        if (alive.expired()) return;
-        std::map<std::string, ErrorCode> errors;
-        for (const auto all = response.value_or(wire::ProduceResponse());
-             const auto& topic : all.responses) {
-            for (const auto& each : topic.partition_responses)
-                errors[to_string(jvm_->partition_of(topic, each.index))] = each.error_code;
-        }
-        for (const auto& batch : batches) {
-            const ErrorCode error =
-                errors.try_emplace(batch->partition, ErrorCode::kNetworkException).first->second;
-            if (is_error(error) && !batch->has_ended) on_failed_attempt(*batch, error);
-        }
-    });
+    return seen.then<wire::ProduceResponse>(
+        [this, alive = std::weak_ptr(endings_), batches, sent = now()](const auto& response) {
+            if (alive.expired()) return;
+            // A timeout fails all requests of its connection. They arrive here oldest first.
+            if (!response && now() - sent >= config_.request_timeout) timed_out_at_ = now();
+            const ErrorCode of_loss =
+                timed_out_at_ == now() ? ErrorCode::kRequestTimedOut : ErrorCode::kNetworkException;
+            std::map<std::string, ErrorCode> errors;
+            for (const auto all = response.value_or(wire::ProduceResponse());
+                 const auto& topic : all.responses) {
+                for (const auto& each : topic.partition_responses)
+                    errors[to_string(jvm_->partition_of(topic, each.index))] = each.error_code;
+            }
+            for (const auto& batch : batches) {
+                const ErrorCode error = errors.try_emplace(batch->partition, of_loss).first->second;
+                if (is_error(error) && !batch->has_ended) on_failed_attempt(*batch, error);
+            }
+        });
 }
 
 std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,

@@ -271,11 +271,11 @@ class Fidelity(WithStandIn):
             result = {"status": code, "output": json.loads(answer.stdout), "errors": [], "cpu_s": 1}
             (results / f"{name}.json").write_text(json.dumps(result), "utf-8")
         self.fidelity("page")
-        self.assertIn("1 ran on both targets. **0 (0.0 %) violate the same", self.page())
+        self.assertIn("**0 of 1 (0 %)** violate the same", self.page())
         self.assertRegex(self.page(), r"`leader_crash` \| none \| [^|]*durability.acked-survives"
                                       r"[^|]* \| \*\*no\*\*: \*\*unexplained\*\* \|")
         self.fidelity("page", explanations='scenarios.leader_crash = "It has no disk."')
-        self.assertIn("we have no explanation for 0 of", self.page())
+        self.assertIn("We have no explanation for 0 of", self.page())
         self.assertIn("**no**: It has no disk.", self.page())
         self.assertIn("why.toml: not among the scenarios: crash",
                       self.fidelity("page", explanations='scenarios.crash = "x"', code=1).stderr)

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
@@ -24,8 +25,19 @@ void WithoutNodes::discard_unfounded(Findings& findings) const {
     if (needs_nodes(findings.property)) findings = {.property = findings.property};
     const auto& deleted = run_.partition_history().deleted_topics();
     if (deleted.empty() || category_of(findings.property) == PropertyCategory::kLiveness) return;
+    // A torn transaction names no partition, so its records show whether it used a deleted topic.
+    const state::Ledger& ledger = run_.ledger();
+    std::set<std::int64_t> unfounded;
+    ledger.sends().for_each([&](state::SendRef ref) {
+        const state::Send send = ledger.sends().at(ref);
+        if (send.transaction != state::kNoNumber && deleted.contains(ledger.word(send.topic)))
+            unfounded.insert(send.transaction);
+    });
     std::vector<Violation> founded;
     findings.for_each_violation([&](const Violation& each) {
+        if (each.anomaly == Anomaly::kTornTransaction &&
+            unfounded.contains(each.scope.transactions.begin))
+            return;
         if (!deleted.contains(topic_of(each.scope.partition))) founded.push_back(each);
     });
     findings.violations = std::move(founded);

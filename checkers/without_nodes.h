@@ -28,7 +28,8 @@ public:
 
     /// Removes the violations that the clients' events cannot prove. If checking the guarantee
     /// needs events from inside the nodes, all violations in `findings` are removed. For any other
-    /// guarantee except liveness, the violations in deleted topics are removed.
+    /// guarantee except liveness, the violations in deleted topics are removed, and so are the
+    /// torn transactions that wrote to such a topic.
     void discard_unfounded(Findings& findings) const;
 
     /// Returns the scenario's expected results that can be checked with the clients' events alone.

@@ -46,6 +46,7 @@ const Caveat kAllReplicasLoseData{
              "replicas over racks with independent power. No setting helps if all disks are lost",
          .scenario = "power_loss_all"},
     .explains = kOfLosses,
-    .observe = observe_all_replicas_lose_data};
+    .observe = observe_all_replicas_lose_data,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -11,6 +11,16 @@ namespace {
 /// broker does this after a restart or a truncation. The snapshot has only the last batch of each
 /// producer, so the broker rejects the retries of earlier batches.
 void observe_producer_snapshot_keeps_one_batch(Observation& seen) {
+    const auto is_after_restart = [&](const state::OutOfOrder& refusal) {
+        const auto& deaths = seen.processes().find(seen.setup().node_name(refusal.broker)).deaths;
+        return std::ranges::any_of(deaths, [&](const ProcessHistory::Death& death) {
+            const LaterBatches later = batches_after(seen, refusal, death.event);
+            return death.event < refusal.event && later.count > 0 && !later.is_overtaken;
+        });
+    };
+    add_refusals_from_outside(
+        seen, "the leader had restarted, and rejected the retry of a batch that was not the last",
+        is_after_restart);
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const auto refusals = refusals_of(seen.ledger(), each);
         for (const state::Logs::Load& load : seen.ledger().logs().at(each.first.partition).loads) {
@@ -56,6 +66,7 @@ const Caveat kProducerSnapshotKeepsOneBatch{
              .client_does = "resends a batch in a new producer epoch after a broker has rejected "
                             "the batch as out of order"},
     .explains = {Anomaly::kDuplicateWrite},
-    .observe = observe_producer_snapshot_keeps_one_batch};
+    .observe = observe_producer_snapshot_keeps_one_batch,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -47,6 +47,7 @@ const Caveat kRestartUnnoticed{
              .cause_in = CausePlace::kNodes},
     .explains = kOfDivergence | Anomalies{Anomaly::kNoRecovery},
     .observe = observe_restart_unnoticed,
-    .release = CaveatRelease::kWithZooKeeper};
+    .release = CaveatRelease::kWithZooKeeper,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

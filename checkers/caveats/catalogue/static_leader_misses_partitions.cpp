@@ -12,6 +12,20 @@ namespace {
 /// partition that is missing at this time. The reason why the partition is missing does not matter:
 /// it may be new, or the leader may have had old metadata or no access to the topic.
 void observe_static_leader_misses_partitions(Observation& seen) {
+    const Cause cause = seen.after_healing(
+        "a static member returned without a rebalance. That member leads its group, but does "
+        "not assign the partitions that its last assignment lacks (KIP-814)");
+    const OutsideView& outside = seen.trackers().outside;
+    for (const auto& entry : outside.members) {
+        const ConsumerSetup* consumer = seen.setup().consumer(entry.first);
+        if (!entry.second.returned || !consumer || !consumer->membership->is_classic) continue;
+        add_unowned(
+            seen, *consumer, cause, [&](const std::string& name, const state::ReadSpan* last) {
+                // The partition never had an owner, and appeared before the member returned.
+                return !last && outside.partitions.contains(name) &&
+                       outside.partitions.at(name).leaders.begin()->first < *entry.second.returned;
+            });
+    }
     for (const std::string& group : seen.groups()) {
         const StaleAssignments::Group state = seen.trackers().stale_assignments.of(group);
         if (!state.is_classic || !state.is_stable) continue;
@@ -25,9 +39,6 @@ void observe_static_leader_misses_partitions(Observation& seen) {
             if (each.membership->is_cooperative) awaits_second_round = state.has_skipped_round;
         }
         if (awaits_second_round) continue;
-        const Cause cause = seen.after_healing(
-            "a static member returned without a rebalance. That member leads its group, but does "
-            "not assign the partitions that its last assignment lacks (KIP-814)");
         for (const std::string& partition : state.present_at_return) {
             const bool is_subscribed = topics.contains(std::string(topic_of(partition)));
             if (!is_subscribed || state.assigned.contains(partition)) continue;
@@ -58,6 +69,7 @@ const Caveat kStaticLeaderMissesPartitions{
              .client_does = "assumes after its restart that the current assignment was computed "
                             "from the latest metadata"},
     .explains = kStuckGroup,
-    .observe = observe_static_leader_misses_partitions};
+    .observe = observe_static_leader_misses_partitions,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

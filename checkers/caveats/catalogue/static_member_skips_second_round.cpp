@@ -6,15 +6,21 @@ namespace assize::checkers {
 namespace {
 
 void observe_static_member_skips_second_round(Observation& seen) {
+    const Cause cause = seen.after_healing(
+        "a static member returned without a rebalance, and without the "
+        "partitions that it had to revoke. No member therefore starts the "
+        "second round of the cooperative rebalance");
     for (const ConsumerSetup& consumer : seen.setup().consumers) {
         if (!consumer.membership || !consumer.membership->is_cooperative) continue;
-        if (!seen.trackers().stale_assignments.of(consumer.membership->group).has_skipped_round)
-            continue;
-        add_stuck_group(
-            seen, consumer.membership->group,
-            seen.after_healing("a static member returned without a rebalance, and without the "
-                               "partitions that it had to revoke. No member therefore starts the "
-                               "second round of the cooperative rebalance"));
+        if (seen.trackers().stale_assignments.of(consumer.membership->group).has_skipped_round)
+            add_stuck_group(seen, consumer.membership->group, cause);
+        const auto member = seen.trackers().outside.members.find(consumer.name);
+        if (member == seen.trackers().outside.members.end() || !member->second.returned) continue;
+        // From outside: the member gave up the partition before it joined the last generation.
+        add_unowned(seen, consumer, cause, [&](const std::string&, const state::ReadSpan* last) {
+            return last && seen.ledger().read_spans().reader_name(last->reader) == consumer.name &&
+                   last->over < member->second.joined;
+        });
     }
 }
 
@@ -35,6 +41,7 @@ const Caveat kStaticMemberSkipsSecondRound{
              .cause_in = CausePlace::kBoth,
              .client_does = "starts the second round only if it has revoked a partition itself"},
     .explains = kStuckGroup,
-    .observe = observe_static_member_skips_second_round};
+    .observe = observe_static_member_skips_second_round,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -85,6 +85,8 @@ class LossConsequences {
 public:
     LossConsequences(Observation& seen, const Loss& loss, const Cause& cause)
         : seen_(seen), ledger_(seen.ledger()), loss_(loss), cause_(cause) {
+        // From outside, any earlier record may have been unsynced or not copied.
+        if (!seen.setup().sees_nodes) first_write_ = sim::EventId(1);
         const PartitionShadow* logs = seen.losses().logs_of(loss.partition);
         if (!logs || loss.ended_at) return;
         for (const auto& [epoch, written] : logs->epochs) {
@@ -304,7 +306,10 @@ private:
                     highest = std::max(highest, each.offset);
             }
             for (const state::CommitRequest& each : commits.requests) {
-                if (each.transaction == kNoNumber || each.began > last_event_) continue;
+                if (each.began > last_event_) continue;
+                if (!ledger_.sees_nodes() && !each.refused())
+                    highest = std::max(highest, each.offset);
+                if (each.transaction == kNoNumber) continue;
                 const sim::EventId settled = settled_by(each.transaction, seen_.run());
                 if (settled < first_write_) continue;
                 // If the marker of a transactional offset commit is lost and no later marker
@@ -330,8 +335,11 @@ private:
     /// Adds the consequences of a loss in __transaction_state. The coordinator continues from an
     /// older state, so it assigns the same producer epochs a second time.
     void add_transactional_ids() {
-        for (const auto& [id, partitions] :
-             seen_.run().white_box().transactions().partitions_by_id()) {
+        auto ids = seen_.run().white_box().transactions().partitions_by_id();
+        for (const state::Transaction& each : ledger_.transactions().all()) {
+            if (!ledger_.sees_nodes()) ids.try_emplace(ledger_.word(each.id));
+        }
+        for (const auto& [id, partitions] : ids) {
             if (seen_.run().state_partition_of(id) != loss_.partition) continue;
             seen_.add(kTransactionInvariants, {.transactional_id = id}, cause_);
             add_broken_transactions(seen_, id, std::min(first_write_, cause_.event), kEndOfRun,
@@ -407,8 +415,57 @@ void add_loss_without_leader(Observation& seen, const std::string& partition, st
              cause);
 }
 
+void add_loss_from_outside(Observation& seen, Loss loss) {
+    if (!seen.wants(kOfLosses)) return;
+    const Cause cause = cause_of(loss, seen);
+    if (loss.partition.starts_with("__")) return add_loss(seen, loss, cause);
+    const state::Ledger& ledger = seen.ledger();
+    const state::Sends& sends = ledger.sends();
+    const std::uint32_t partition = ledger.find_partition(loss.partition);
+    std::set<std::uint32_t> producers;
+    loss.begin = Range().end;
+    sends.for_each([&](state::SendRef send) {
+        const state::SentBatch* batch = sends.batch_of(send);
+        if (!batch || batch->partition != partition) return;
+        // A replaced leader can still accept records, and these are lost too.
+        if (sends.at(send).invoked > loss.elected_at &&
+            seen.trackers().outside.may_have_led(loss.partition, batch->last_broker,
+                                                 loss.elected_at, batch->last_sent))
+            return;
+        for (const state::RecordLocation& each : ledger.record_index().locations_of(send)) {
+            if (each.survives) continue;
+            // If another leader had reused the offset before the cause, the loss is an older one.
+            const state::SendRef heir =
+                ledger.record_index().offsets(partition).get(each.offset).send;
+            const state::SentBatch* next = heir.known() ? sends.batch_of(heir) : nullptr;
+            if (heir == send
+                    ? each.deleted
+                    : next && batch->ended < next->first_sent && next->ended < cause.event &&
+                          next->base_offset >= 0 && next->last_broker != loss.leader)
+                continue;
+            loss.begin = std::min(loss.begin, each.offset);
+            loss.end = std::max(loss.end, each.offset + 1);
+            producers.insert(send.producer);
+            add_broken_transaction(seen, sends.at(send).transaction, cause);
+        }
+    });
+    if (producers.empty()) return;
+    // The leader epochs of the records are unknown, so only the offsets can limit the loss.
+    loss.difference = {UndetectedDivergence::Cause::kReusedEpoch, loss.begin, loss.end,
+                       cause.event};
+    add_loss(seen, loss, cause);
+    add_refusals_from_outside(seen, cause.text, [&](const state::OutOfOrder& refusal) {
+        const state::SentBatch& refused = sends.batches()[refusal.batch];
+        return refused.partition == partition && producers.contains(refused.producer) &&
+               refusal.broker == loss.leader && cause.event < refusal.event;
+    });
+}
+
 void add_losses(Observation& seen, Loss::Cause cause) {
     if (!seen.wants(kOfLosses)) return;
+    for (const Loss& loss : seen.trackers().outside.losses) {
+        if (loss.cause == cause) add_loss_from_outside(seen, loss);
+    }
     for (const Loss& loss : seen.losses().losses()) {
         if (loss.cause == cause) add_loss(seen, loss, cause_of(loss, seen));
     }

@@ -26,6 +26,9 @@ void add_loss(Observation& seen, const Loss& loss, const Cause& cause);
 /// offset `from` onwards count as lost.
 void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,
                              Loss::Cause kind, const Cause& cause);
+/// Like add_loss(), if the logs of the nodes are not visible. The lost offsets are those of the
+/// records that went to earlier leaders, that a client saw, and that the final read did not find.
+void add_loss_from_outside(Observation& seen, Loss loss);
 /// Calls add_loss() for every loss that has the given cause.
 void add_losses(Observation& seen, Loss::Cause cause);
 /// Adds the consequences of a replica that differs from the other replicas without Kafka noticing.

@@ -219,6 +219,65 @@ void add_rejected_retries(Observation& seen, RefusalTest has_cause, const std::s
     }
 }
 
+const state::SentBatch* renumbered_batch_of(const Observation& seen, const Duplicate& duplicate) {
+    const state::SentBatch* batch = seen.ledger().sends().batch_of(duplicate.send);
+    if (!batch) return nullptr;
+    const OutsideView::Attempt& first = seen.trackers().outside.attempts.at(batch->first_sent);
+    const bool is_same =
+        first.producer_id == batch->producer_id && first.epoch == batch->producer_epoch;
+    return is_same ? nullptr : batch;
+}
+
+LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& refusal,
+                           sim::EventId until) {
+    const state::Sends& sends = seen.ledger().sends();
+    const auto lowest_offset = [&](const state::SentBatch& batch) {
+        std::int64_t lowest = Range().end;
+        sends.for_each_send_in(batch, [&](std::uint32_t, std::uint32_t number) {
+            const auto all = seen.ledger().record_index().locations_of({batch.producer, number});
+            if (!all.empty()) lowest = std::min(lowest, all.front().offset);
+        });
+        return lowest;
+    };
+    const state::SentBatch& refused = sends.batches()[refusal.batch];
+    const auto& attempts = seen.trackers().outside.attempts;
+    const OutsideView::Attempt& own = attempts.at(refused.first_sent);
+    const std::int64_t offset = lowest_offset(refused);
+    LaterBatches later;
+    for (const state::SentBatch& each : sends.batches()) {
+        if (each.partition != refused.partition || each.first_sent > until) continue;
+        const OutsideView::Attempt& first = attempts.at(each.first_sent);
+        if (first.producer_id != own.producer_id || first.epoch != own.epoch ||
+            first.sequence <= own.sequence)
+            continue;
+        later.count += 1;
+        later.is_overtaken |= lowest_offset(each) < offset;
+    }
+    return later;
+}
+
+void add_refusals_from_outside(Observation& seen, const std::string& text,
+                               const std::function<bool(const state::OutOfOrder&)>& has_cause) {
+    if (seen.setup().sees_nodes || (seen.duplicates().empty() && seen.reorderings().empty()))
+        return;
+    const state::Sends& sends = seen.ledger().sends();
+    for (const state::OutOfOrder& refusal : sends.out_of_order()) {
+        if (!has_cause(refusal)) continue;
+        const state::SentBatch& refused = sends.batches()[refusal.batch];
+        for (const Duplicate& each : seen.duplicates()) {
+            const state::SentBatch* batch = renumbered_batch_of(seen, each);
+            if (batch && batch->producer == refused.producer &&
+                batch->partition == refused.partition && batch->first_sent < refusal.event &&
+                refusal.event < batch->last_sent)
+                seen.add(each, {refusal.event,
+                                text + ", so the producer sent the record again in a new epoch"});
+        }
+        for (const Reordering& each : seen.reorderings()) {
+            if (sends.batch_of(each.earlier) == &refused) seen.add(each, {refusal.event, text});
+        }
+    }
+}
+
 void add_overtaking(Observation& seen, NoState reason, const std::string& text) {
     const Ledger& ledger = seen.ledger();
     std::set<std::uint32_t> explained;

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -60,6 +61,22 @@ using RefusalTest = bool (*)(const state::Ledger&, const state::OutOfOrder&);
 /// Explains the effects of the rejections for which `has_cause` is true. The producer resends all
 /// its unacknowledged batches in a new epoch, or it retries until the rejected batch expires.
 void add_rejected_retries(Observation& seen, RefusalTest has_cause, const std::string& text);
+
+/// Like add_rejected_retries(), if the logs of the nodes are not visible. The producer's own events
+/// show which batches it sent again in a new epoch. Does nothing if the logs are visible.
+void add_refusals_from_outside(Observation& seen, const std::string& text,
+                               const std::function<bool(const state::OutOfOrder&)>& has_cause);
+/// Returns the batch of a duplicate if the producer sent it in two epochs, and otherwise null.
+/// Requires: The logs of the nodes are not visible. This also applies to the next function.
+const state::SentBatch* renumbered_batch_of(const Observation& seen, const Duplicate& duplicate);
+/// The batches of a producer epoch that follow a rejected batch in sequence.
+struct LaterBatches {
+    std::size_t count = 0;
+    bool is_overtaken = false;  // True if the log has one of them before the rejected batch.
+};
+/// Counts only the batches that were first sent before `until`.
+LaterBatches batches_after(const Observation& seen, const state::OutOfOrder& refusal,
+                           sim::EventId until);
 
 /// The reason why a log had no state for a producer, and therefore accepted any sequence number.
 enum class NoState : std::uint8_t {

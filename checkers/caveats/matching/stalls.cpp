@@ -11,6 +11,24 @@ void add_stuck_group(Observation& seen, const std::string& group, const Cause& c
     seen.add(kStuckGroup, {.group = group}, cause);
 }
 
+void add_unowned(Observation& seen, const ConsumerSetup& member, const Cause& cause,
+                 const std::function<bool(const std::string&, const state::ReadSpan*)>& has_cause) {
+    const std::string& group = member.membership->group;
+    for (const std::string& partition : seen.run().partitions()) {
+        if (std::ranges::count(member.topics, topic_of(partition)) == 0) continue;
+        const state::ReadSpan* last = nullptr;
+        for (const state::ReadSpan& each : seen.ledger().read_spans().all()) {
+            if (each.is_of_group() && seen.ledger().group_name(each.group) == group &&
+                seen.ledger().partition_name(each.partition) == partition &&
+                (!last || last->over != state::kNoEvent))
+                last = &each;
+        }
+        if ((last && last->over == state::kNoEvent) || !has_cause(partition, last)) continue;
+        seen.add({Anomaly::kUnstableGroup}, {.group = group}, cause);
+        seen.add({Anomaly::kConsumerBehind}, {.partition = partition, .group = group}, cause);
+    }
+}
+
 void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause) {
     seen.add(kStuckGroup, {.client = client}, cause);
     const ConsumerSetup* consumer = seen.setup().consumer(client);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -15,6 +16,10 @@ namespace assize::checkers {
 
 /// Records `cause` as the reason why a group does not become stable or does not catch up.
 void add_stuck_group(Observation& seen, const std::string& group, const Cause& cause);
+/// Explains why a group does not read those partitions without an owner for which `has_cause` is
+/// true. Its second argument is the group's last read span of the partition, or null.
+void add_unowned(Observation& seen, const ConsumerSetup& member, const Cause& cause,
+                 const std::function<bool(const std::string&, const state::ReadSpan*)>& has_cause);
 /// Explains why a client and its group make no progress.
 void add_stuck_client(Observation& seen, const std::string& client, const Cause& cause);
 /// Explains why the sends or initTransactions() of a producer keep timing out, and why its pipeline

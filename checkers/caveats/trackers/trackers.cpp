@@ -5,6 +5,7 @@
 namespace assize::checkers {
 
 void Trackers::add_to(Router& router) {
+    if (!run.setup().sees_nodes) router.add(outside);
     router.add(damaged_messages);
     router.add(invented_errors);
     router.add(node_failures);

@@ -8,6 +8,7 @@
 #include "checkers/caveats/trackers/late_markers.h"
 #include "checkers/caveats/trackers/metadata_answers.h"
 #include "checkers/caveats/trackers/node_failures.h"
+#include "checkers/caveats/trackers/outside_view.h"
 #include "checkers/caveats/trackers/recreated_replicas.h"
 #include "checkers/caveats/trackers/stale_assignments.h"
 #include "checkers/caveats/trackers/stale_end_offsets.h"
@@ -50,6 +51,7 @@ struct Trackers {
     StaleAssignments stale_assignments = {};
     LateHeartbeats late_heartbeats = {};
     Withdrawals withdrawals{run, late_heartbeats};
+    OutsideView outside{run};
 };
 
 }  // namespace assize::checkers

@@ -80,8 +80,8 @@ class ClientsOnly(InFolder):
         self.assertIn("this run is deterministic", self.assize("replay out/latest", HELD))
 
     def test_an_expected_caveat_is_met_by_its_effect_but_not_claimed(self):
-        page = self.assize("run producer_snapshot_keeps_one_batch --clients-only", HELD)
-        self.assertIn("whether the cause is producer-snapshot-keeps-one-batch", page)
+        page = self.assize("run compacted_log_keeps_one_batch --clients-only", HELD)
+        self.assertIn("whether the cause is compacted-log-keeps-one-batch", page)
         duplicates = self.property("delivery.at-most-once")
         self.assertEqual((duplicates["status"], duplicates["caveats"]), ("violated", []))
 

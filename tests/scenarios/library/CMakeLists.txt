@@ -7,6 +7,7 @@ assize_test(
   both_modes_test.cpp
   clients_only_test.cpp
   caveat_scope_test.cpp
+  caveats_from_outside_test.cpp
   library_file.cpp
   library_test.cpp
   security_test.cpp

@@ -1,0 +1,102 @@
+#include "checkers/caveats/trackers/outside_view.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/core/witness.h"
+
+namespace assize::checkers {
+
+void OutsideView::on_event(const Events& event) {
+    const std::string process(event.emitter ? run_.trace().name(event.emitter->process) : "");
+    if (const auto* sent = event.as<model::ProducerBatchSent>()) {
+        attempts.emplace(event.id,
+                         Attempt{sent->producer_id.value_or(-1), sent->producer_epoch.value_or(-1),
+                                 sent->base_sequence.value_or(-1)});
+    } else if (const auto* changed = event.as<model::PartitionChanged>()) {
+        on_partition(*changed, event.id);
+    } else if (const auto* lost = event.as<sim::HostLostPower>()) {
+        on_disk_fault(lost->host, false, event.id);
+    } else if (const auto* wiped = event.as<sim::HostWiped>()) {
+        on_disk_fault(wiped->host, true, event.id);
+    } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
+        std::erase_if(members, [&](const auto& each) {
+            return each.second.group == ended->group && each.second.generation != ended->generation;
+        });
+        const Member joining{std::string(ended->group), ended->generation, event.id, event.at};
+        Member& own = members.emplace(process, joining).first->second;
+        if (run_.setup().value_of(KeyOwner::kConsumer, process, "group.instance.id").empty())
+            return;
+        for (const auto& [name, each] : members) {
+            if (each.group == own.group &&
+                each.joined_at < run_.processes().find(process).starts.back())
+                own.returned = event.id;
+        }
+    } else {
+        // A broker that restarts quickly can lead again without an election.
+        if (event.as<model::ControllerActivated>()) controller_changed_ = event.id;
+        for (auto& [name, partition] : partitions) note_leader(name, partition, event.id);
+    }
+}
+
+void OutsideView::on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event) {
+    for (const NodeSetup& node : run_.setup().nodes) {
+        if (run_.processes().find(node.name).host != host) continue;
+        for (auto& [name, partition] : partitions) {
+            const TopicSetup* topic = run_.setup().topic_at(node.id, topic_of(name));
+            if (is_wiped || !topic || topic->flush_messages != 1)
+                partition.struck.insert_or_assign(node.id, event);
+        }
+    }
+}
+
+/// Notes a loss if the leader runs again after a fault, and Kafka had no better replica to elect.
+void OutsideView::note_leader(const std::string& name, Partition& partition, sim::EventId event) {
+    const std::int32_t leader = partition.state.leader.value_or(-1);
+    if (!partition.struck.contains(leader) || !run_.is_running(leader)) return;
+    const sim::EventId fault = partition.struck.at(leader);
+    const bool is_all = std::ranges::all_of(
+        partition.eligible, [&](std::int32_t broker) { return partition.struck.contains(broker); });
+    if (!is_all && !(run_.setup().has_zookeeper() && fault < controller_changed_)) return;
+    const auto cause = is_all ? Loss::Cause::kAllLost : Loss::Cause::kUnnoticedRestart;
+    losses.push_back({name, 0, 0, leader, partition.state.leader_epoch, event, cause, {fault}});
+    partition.struck.erase(leader);
+}
+
+void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId event) {
+    const std::string name = label_in(fact);
+    const LossOracle::PartitionState* now = run_.losses().in_force(name);
+    if (!now) return;
+    Partition& partition = partitions[name];
+    const LossOracle::PartitionState before = std::exchange(partition.state, *now);
+    const std::int32_t leader = fact.leader.value_or(-1);
+    if (now->leader_epoch != before.leader_epoch) partition.leaders.emplace(event, leader);
+    note_leader(name, partition, event);
+    for (const std::int32_t broker : now->isr) {
+        const bool is_back =
+            !before.isr.contains(broker) || (broker == leader && fact.leader_elected);
+        if (is_back && run_.is_running(broker)) partition.struck.erase(broker);
+    }
+    // The controller's ELR is not trusted. A replica stays eligible while the ISR is too small to
+    // commit, unless the replica has crashed (KIP-966).
+    const bool keeps =
+        run_.setup().elr &&
+        std::ssize(now->isr) < std::min<std::int64_t>(now->min_isr, std::ssize(now->replicas));
+    std::erase_if(partition.eligible, [&](std::int32_t broker) {
+        const auto& deaths = run_.processes().find(run_.setup().node_name(broker)).deaths;
+        return !keeps || (!deaths.empty() && deaths.back().how != sim::Death::kReturned);
+    });
+    partition.eligible.merge(now->eligible());
+}
+
+bool OutsideView::may_have_led(const std::string& partition, std::int32_t broker, sim::EventId from,
+                               sim::EventId to) const {
+    if (!partitions.contains(partition)) return true;
+    const auto& leaders = partitions.at(partition).leaders;
+    auto first = leaders.upper_bound(from), last = leaders.upper_bound(std::max(from, to));
+    if (first != leaders.begin()) --first;
+    if (last != leaders.end()) ++last;
+    return std::any_of(first, last, [&](const auto& each) { return each.second == broker; });
+}
+
+}  // namespace assize::checkers

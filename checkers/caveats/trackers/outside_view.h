@@ -1,0 +1,67 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "checkers/properties/run_state.h"
+
+namespace assize::checkers {
+
+/// Collects the evidence for caveats that is visible from outside the nodes. It receives events
+/// only if RunConfig::sees_nodes is false, so all its members are empty in other runs.
+/// Source: docs/kafka/invariants.md#caveats-from-outside.
+class OutsideView {
+public:
+    using Events = EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
+                           sim::HostWiped, sim::ProcessStarted, model::ProducerBatchSent,
+                           model::ConsumerRebalanceEnded>;
+
+    struct Attempt {
+        std::int64_t producer_id, epoch, sequence;  // -1 without idempotence.
+    };
+    /// A member of the latest generation of its group.
+    struct Member {
+        std::string group;
+        std::int32_t generation;
+        sim::EventId joined;
+        sim::Instant joined_at;
+        /// Set if the member is static, has restarted, and has rejoined without a rebalance.
+        std::optional<sim::EventId> returned = std::nullopt;
+    };
+    struct Partition {
+        /// The leader of each leader epoch, or -1, by the event that first showed the epoch.
+        std::map<sim::EventId, std::int32_t> leaders;
+        LossOracle::PartitionState state{.leader_epoch = -1};
+        /// The ISR, the ELR, and the replicas that the controller should have kept in the ELR.
+        std::set<std::int32_t> eligible;
+        /// The last power loss or wipe of each replica that has not caught up or led since.
+        std::map<std::int32_t, sim::EventId> struck;
+    };
+
+    /// Requires: `run` outlives this object, and receives each event first.
+    explicit OutsideView(const RunState& run) : run_(run) {}
+
+    void on_event(const Events& event);
+    /// Returns true if the broker may have led the partition between two events. A poll shows an
+    /// election late, so the first election after `to` counts too.
+    bool may_have_led(const std::string& partition, std::int32_t broker, sim::EventId from,
+                      sim::EventId to) const;
+
+    std::map<std::string, Partition> partitions;
+    /// The leaders that were allowed to lack records. The offsets of these losses are not set.
+    std::vector<Loss> losses;
+    std::map<sim::EventId, Attempt> attempts;  // By the event producer_batch_sent.
+    std::map<std::string, Member> members;     // By process.
+
+private:
+    void on_partition(const model::PartitionChanged& fact, sim::EventId event);
+    void on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event);
+    void note_leader(const std::string& name, Partition& partition, sim::EventId event);
+
+    const RunState& run_;
+    sim::EventId controller_changed_{0};
+};
+
+}  // namespace assize::checkers

@@ -1,0 +1,168 @@
+// Some caveats are recognised without the events of nodes. Each needs its evidence: if that is
+// withheld from the checkers, the same violations have no known cause.
+
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <memory>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "checkers/caveats/catalogue.h"
+#include "checkers/check.h"
+#include "scenarios/generate/plan_of.h"
+#include "scenarios/run/run.h"
+#include "scenarios/run/run_config.h"
+#include "tests/scenarios/library/library_file.h"
+
+namespace assize::scenarios {
+namespace {
+
+const std::set<std::string_view> kRecognisedFromOutside{
+    "acks-zero-reconnects",
+    "all-replicas-lose-data",
+    "auto-commit-skips-unvalidated-position",
+    "consumer-refused",
+    "cooperative-revocation-skips-commit",
+    "eligible-replicas-stay-down",
+    "failed-batch-sequence-reused",
+    "failed-send-written-late",
+    "heartbeat-interval-above-session-timeout",
+    "internal-topic-needs-more-brokers",
+    "leadership-returns-in-flight",
+    "processing-exceeds-poll-interval",
+    "producer-snapshot-keeps-one-batch",
+    "quorum-stays-down",
+    "rebootstrap-disabled",
+    "rebootstrap-waits-for-trigger",
+    "reset-to-latest",
+    "restart-unnoticed",
+    "session-timeout-out-of-range",
+    "split-batch-overtaken",
+    "static-leader-misses-partitions",
+    "static-member-skips-second-round",
+    "too-few-replicas",
+    "transaction-timeout-above-maximum",
+    "unclean-leader-election",
+};
+
+Plan plan_of_caveat(std::string_view id) {
+    const Scenario scenario = read_library_file(std::string(checkers::find_caveat(id)->scenario));
+    return plan_of(scenario, scenario.seed);
+}
+
+bool names_caveat(const checkers::Verdict& verdict, std::string_view id) {
+    return std::ranges::any_of(verdict.properties, [&](const checkers::PropertyVerdict& each) {
+        return std::ranges::count(each.caveats, id, &checkers::CaveatInfo::id) > 0;
+    });
+}
+
+TEST(CaveatsFromOutside, are_the_listed_ones) {
+    std::set<std::string_view> declared;
+    for (const checkers::Caveat* caveat : checkers::caveat_catalogue()) {
+        if (!caveat->needs_facts_of_nodes) declared.insert(caveat->info.id);
+    }
+    EXPECT_EQ(declared, kRecognisedFromOutside);
+}
+
+TEST(CaveatsFromOutside, are_recognised_in_their_scenarios) {
+    for (const std::string_view id : kRecognisedFromOutside)
+        EXPECT_TRUE(names_caveat(run(plan_of_caveat(id), {.sees_nodes = false}).verdict, id)) << id;
+}
+
+/// A change to the events or to the configuration that removes one condition of a caveat.
+struct Withheld {
+    std::string_view caveat;
+    bool (*hides)(const sim::Event&) = nullptr;
+    void (*change)(checkers::RunConfig&) = nullptr;
+};
+
+class CheckersWithoutEvidence final : public sim::TraceSubscriber {
+public:
+    CheckersWithoutEvidence(checkers::RunConfig setup, sim::Trace& trace, const Withheld& withheld)
+        : checker_set(std::move(setup), trace), trace_(trace), withheld_(withheld) {
+        trace_.unsubscribe(checker_set);
+        trace_.subscribe(*this);
+    }
+    ~CheckersWithoutEvidence() override { trace_.unsubscribe(*this); }
+
+    void on_event(const sim::Event& event) override {
+        if (!withheld_.hides || !withheld_.hides(event)) checker_set.on_event(event);
+    }
+
+    checkers::CheckerSet checker_set;
+
+private:
+    sim::Trace& trace_;
+    const Withheld& withheld_;
+};
+
+template <class Fact>
+bool is_any(const sim::Event& event) {
+    return event.as<Fact>() != nullptr;
+}
+
+/// The checkers no longer know the host of broker-1, so one replica seems to keep its records.
+void spare_first_broker(checkers::RunConfig& setup) {
+    std::erase_if(setup.nodes, [](const checkers::NodeSetup& node) { return node.id == 1; });
+}
+
+void sync_each_record(checkers::RunConfig& setup) {
+    for (checkers::TopicSetup& topic : setup.topics) topic.flush_messages = 1;
+}
+
+void make_members_dynamic(checkers::RunConfig& setup) {
+    setup.value_of = [all = setup.value_of](checkers::KeyOwner owner, std::string_view name,
+                                            std::string_view key) {
+        return key == "group.instance.id" ? std::string() : all(owner, name, key);
+    };
+}
+
+const Withheld kWithheld[]{
+    {"all-replicas-lose-data", nullptr, spare_first_broker},
+    {"all-replicas-lose-data", nullptr, sync_each_record},
+    {"producer-snapshot-keeps-one-batch", is_any<sim::ProcessDied>},
+    {"restart-unnoticed", is_any<model::ControllerActivated>},
+    {"static-leader-misses-partitions", nullptr, make_members_dynamic},
+    {"static-member-skips-second-round", nullptr, make_members_dynamic},
+};
+
+TEST(CaveatsFromOutside, are_not_recognised_if_one_condition_is_missing) {
+    for (const Withheld& withheld : kWithheld) {
+        const Plan plan = plan_of_caveat(withheld.caveat);
+        checkers::RunConfig setup = run_config_without_nodes(plan);
+        if (withheld.change) withheld.change(setup);
+        CheckersWithoutEvidence* own = nullptr;
+        checkers::Verdict verdict;
+        RunOptions options{.sees_nodes = false};
+        options.observers.push_back([&](sim::Trace& trace) {
+            auto made = std::make_unique<CheckersWithoutEvidence>(setup, trace, withheld);
+            own = made.get();
+            return made;
+        });
+        options.on_verdict = [&](const checkers::Verdict&) {
+            verdict = own->checker_set.finish({});
+        };
+        run(plan, options);
+        EXPECT_TRUE(
+            std::ranges::any_of(verdict.properties, &checkers::PropertyVerdict::has_violation))
+            << withheld.caveat;
+        EXPECT_FALSE(names_caveat(verdict, withheld.caveat)) << withheld.caveat;
+    }
+}
+
+/// The broker restarts as in the scenario of the caveat, but it accepts the retries as new batches.
+TEST(CaveatsFromOutside, do_not_excuse_a_broker_that_forgets_its_producers) {
+    const std::vector<std::string> settings{"variant=producer_state_not_reloaded"};
+    const Scenario scenario = read_library_file("producer_snapshot_keeps_one_batch", settings);
+    const auto verdict = run(plan_of(scenario, scenario.seed), {.sees_nodes = false}).verdict;
+    const checkers::PropertyVerdict* duplicates = verdict.find("delivery.at-most-once");
+    EXPECT_TRUE(duplicates->has_violation());
+    EXPECT_TRUE(duplicates->caveats.empty());
+}
+
+}  // namespace
+}  // namespace assize::scenarios

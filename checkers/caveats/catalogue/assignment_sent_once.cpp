@@ -1,5 +1,7 @@
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
 
@@ -15,12 +17,24 @@ void observe_assignment_sent_once(Observation& seen) {
             seen.trackers().withdrawals.has_stored_assignment(consumer.membership->group,
                                                               consumer.name))
             continue;
-        add_stuck_client(
-            seen, consumer.name,
-            {late, fmt::format("a heartbeat from the consumer {} arrived after the following "
-                               "heartbeat. The response to the late heartbeat carried an "
-                               "assignment, which the coordinator does not send again",
-                               consumer.name)});
+        const Cause cause{
+            late, fmt::format("a heartbeat from the consumer {} arrived after the following "
+                              "heartbeat. The response to the late heartbeat carried an "
+                              "assignment, which the coordinator does not send again",
+                              consumer.name)};
+        if (seen.setup().sees_nodes) {
+            add_stuck_client(seen, consumer.name, cause);
+            continue;
+        }
+        // From outside: the partition was free at that time, and the member has got none since.
+        const auto& spans = seen.ledger().read_spans();
+        const bool has_got = std::ranges::any_of(spans.all(), [&](const state::ReadSpan& each) {
+            return each.assigned > late && spans.reader_name(each.reader) == consumer.name;
+        });
+        if (has_got || !seen.processes().is_running(consumer.name)) continue;
+        add_unowned(seen, consumer, cause, [&](const std::string&, const state::ReadSpan* last) {
+            return !last || last->over < late;
+        });
     }
 }
 
@@ -44,6 +58,7 @@ const Caveat kAssignmentSentOnce{
              .client_does = "reports its partitions only after a change or an error"},
     .explains = kStuckGroup,
     .observe = observe_assignment_sent_once,
-    .release = CaveatRelease::kWithKraft};
+    .release = CaveatRelease::kWithKraft,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -10,6 +10,32 @@ namespace assize::checkers {
 
 namespace {
 
+/// From outside: a producer asked to end its transaction, a new coordinator sent markers, and that
+/// coordinator was replaced before the producer had learned the result.
+void add_forgotten_decision_from_outside(Observation& seen, const state::Transaction& transaction) {
+    const OutsideView& outside = seen.trackers().outside;
+    const std::string& id = seen.ledger().word(transaction.id);
+    const auto log = outside.partitions.find(seen.run().state_partition_of(id));
+    if (log == outside.partitions.end() || transaction.end_began == state::kNoEvent) return;
+    const auto& leaders = log->second.leaders;
+    const auto elected = leaders.upper_bound(transaction.end_began);
+    const auto replaced = std::find_if(
+        elected, leaders.end(), [&](const auto& each) { return each.second != elected->second; });
+    if (replaced == leaders.end() || elected == leaders.begin() ||
+        std::prev(elected)->second == elected->second ||
+        (transaction.is_told(transaction.asked) && transaction.ended < replaced->first))
+        return;
+    for (const auto& [event, sender] : outside.marker_senders) {
+        if (event < transaction.end_began || event > replaced->first ||
+            sender != seen.setup().node_name(elected->second))
+            continue;
+        return add_broken_transactions(
+            seen, id, transaction.end_began, transaction.end_began,
+            {event, sender + " became the coordinator of " + id +
+                        ", sent markers, and was replaced before the transaction had ended"});
+    }
+}
+
 Cause cause_of(const UncommittedRecord& record) {
     if (record.kind == UncommittedRecord::Kind::kAddition) {
         return {record.written,
@@ -32,6 +58,8 @@ Cause cause_of(const UncommittedRecord& record) {
 }
 
 void observe_coordinator_loads_uncommitted_state(Observation& seen) {
+    for (const state::Transaction& each : seen.ledger().transactions().all())
+        add_forgotten_decision_from_outside(seen, each);
     for (const UncommittedRecord& each : seen.trackers().white_box.forgotten_records.all()) {
         const Cause cause = cause_of(each);
         seen.add(kTransactionInvariants, {.transactional_id = each.id}, cause);
@@ -59,6 +87,7 @@ const Caveat kCoordinatorLoadsUncommittedState{
              .scenario = "coordinator_loses_decision",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,
-    .observe = observe_coordinator_loads_uncommitted_state};
+    .observe = observe_coordinator_loads_uncommitted_state,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -5,7 +5,33 @@ namespace assize::checkers {
 
 namespace {
 
+void add_bumps_from_outside(Observation& seen) {
+    const state::Sends& sends = seen.ledger().sends();
+    for (const Duplicate& each : seen.duplicates()) {
+        const state::SentBatch* own = renumbered_batch_of(seen, each);
+        if (!own) continue;
+        const OutsideView::Attempt& first = seen.trackers().outside.attempts.at(own->first_sent);
+        for (const state::SentBatch& other : sends.batches()) {
+            if (other.ended == state::kNoEvent || other.ended > own->last_sent ||
+                other.partition != own->partition || other.producer_id != first.producer_id ||
+                other.producer_epoch != first.epoch)
+                continue;
+            // A batch that was split has ended too, but its sends have moved to other batches.
+            bool has_failed = false;
+            sends.for_each_send_in(other, [&](std::uint32_t, std::uint32_t number) {
+                const state::SendRef send{other.producer, number};
+                has_failed |= sends.batch_of(send) == &other && !sends.at(send).ok();
+            });
+            if (!has_failed) continue;
+            seen.add(each, {other.ended,
+                            "a batch to the same partition had failed, so the producer sent the "
+                            "record again in a new epoch"});
+        }
+    }
+}
+
 void observe_epoch_bump_after_failed_send(Observation& seen) {
+    if (!seen.setup().sees_nodes) return add_bumps_from_outside(seen);
     const state::Sends& sends = seen.ledger().sends();
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         const std::uint32_t producer = each.duplicate.send.producer;
@@ -57,6 +83,7 @@ const Caveat kEpochBumpAfterFailedSend{
              .client_does = "resends a batch in a new producer epoch although the batch may "
                             "already have been written"},
     .explains = {Anomaly::kDuplicateWrite},
-    .observe = observe_epoch_bump_after_failed_send};
+    .observe = observe_epoch_bump_after_failed_send,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -6,9 +6,15 @@ namespace assize::checkers {
 namespace {
 
 void observe_first_batch_overtaken(Observation& seen) {
-    add_overtaking(
-        seen, NoState::kFirstBatch,
-        "the log had no batch from the producer, and accepted a later batch before an earlier one");
+    const std::string text =
+        "the log had no batch from the producer, and accepted a later batch before an earlier one";
+    add_overtaking(seen, NoState::kFirstBatch, text);
+    add_refusals_from_outside(seen, text, [&](const state::OutOfOrder& refusal) {
+        const OutsideView::Attempt& first = seen.trackers().outside.attempts.at(
+            seen.ledger().sends().batches()[refusal.batch].first_sent);
+        return first.epoch == 0 && first.sequence == 0 &&
+               batches_after(seen, refusal, refusal.event).is_overtaken;
+    });
 }
 
 }  // namespace
@@ -29,6 +35,7 @@ const Caveat kFirstBatchOvertaken{
              .client_does = "sends a second batch before the first is acknowledged, and later "
                             "resends both batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite, Anomaly::kLateSend},
-    .observe = observe_first_batch_overtaken};
+    .observe = observe_first_batch_overtaken,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

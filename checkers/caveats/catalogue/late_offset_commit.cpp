@@ -7,6 +7,31 @@ namespace assize::checkers {
 
 namespace {
 
+/// Explains the offsets between the late commit and the later commits of its generation. After a
+/// change of generation, the coordinator must reject the late commit.
+void add_late_commit_from_outside(Observation& seen, const OutsideView::LateCommit& late,
+                                  const Cause& cause) {
+    const state::Ledger& ledger = seen.ledger();
+    ledger.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
+                                  const state::Commits::OfPartition& commits) {
+        const state::CommitRequest *own = nullptr, *newest = nullptr;
+        for (const state::CommitRequest& each : commits.requests) {
+            if (each.began > late.received) break;
+            newest = &each;
+            if (each.began < late.sent &&
+                ledger.read_spans().reader_name(each.reader) == late.client)
+                own = &each;
+        }
+        if (!own || newest->reader != own->reader || newest->generation != own->generation) return;
+        seen.add(
+            {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing, Anomaly::kStaleOffsetFetch},
+            {.partition = ledger.partition_name(partition),
+             .offsets = {own->offset, newest->offset},
+             .group = ledger.group_name(group)},
+            cause);
+    });
+}
+
 /// Returns true if the commit of `newer` overtook the commit of `offset`. A late transactional
 /// commit does not count, because this caveat does not cover transactions.
 bool is_late(const state::Commits::OfPartition& commits, const state::CommittedOffset& offset,
@@ -19,6 +44,8 @@ void observe_late_offset_commit(Observation& seen) {
     const std::string text =
         "a coordinator accepts a member's commits in the order in which they arrive, and one "
         "commit was delayed";
+    for (const OutsideView::LateCommit& late : seen.trackers().outside.late_commits)
+        add_late_commit_from_outside(seen, late, {late.received, text});
     for (const Regress& each : seen.regressions()) {
         const auto& commits = seen.ledger().commits().find(each.group, each.partition);
         if (is_late(commits, *each.after, *each.before))
@@ -49,7 +76,9 @@ const Caveat kLateOffsetCommit{
              .versions = "trunk of October 2024",
              .workaround = "no workaround is known",
              .scenario = "late_offset_commit"},
-    .explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing},
-    .observe = observe_late_offset_commit};
+    .explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing,
+                 Anomaly::kStaleOffsetFetch},
+    .observe = observe_late_offset_commit,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -8,11 +8,12 @@ namespace assize::checkers {
 
 namespace {
 
+constexpr std::size_t kBatchesRetained = 5;
+
 /// Returns true if a broker rejected a retry after the producer had written at least five later
 /// batches. A broker remembers only the last five batches of a producer. The producer can exceed
 /// five requests in flight after a leader change, because its limit applies to each connection.
 bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refusal) {
-    constexpr std::size_t kBatchesRetained = 5;
     const auto& written = ledger.logs().written();
     const auto refused = std::ranges::find(written, refusal.batch, &state::WrittenBatch::sent);
     if (refused == written.end() || refused->broker == refusal.broker) return false;
@@ -29,9 +30,15 @@ bool is_out_of_window(const state::Ledger& ledger, const state::OutOfOrder& refu
 }
 
 void observe_more_than_five_batches(Observation& seen) {
-    add_rejected_retries(seen, is_out_of_window,
-                         "the log had five later batches from the producer, so the leader rejected "
-                         "the retry of an earlier batch");
+    const std::string text =
+        "the log had five later batches from the producer, so the leader rejected "
+        "the retry of an earlier batch";
+    add_rejected_retries(seen, is_out_of_window, text);
+    add_refusals_from_outside(seen, text, [&](const state::OutOfOrder& refusal) {
+        const LaterBatches later = batches_after(seen, refusal, refusal.event);
+        return later.count >= kBatchesRetained && !later.is_overtaken &&
+               seen.ledger().sends().batches()[refusal.batch].broker != refusal.broker;
+    });
 }
 
 }  // namespace
@@ -56,6 +63,7 @@ const Caveat kMoreThanFiveBatches{
          .client_does = "has more than five batches for one partition in flight to two leaders, "
                         "and resends those batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kLateSend},
-    .observe = observe_more_than_five_batches};
+    .observe = observe_more_than_five_batches,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

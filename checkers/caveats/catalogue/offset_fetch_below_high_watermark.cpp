@@ -1,3 +1,5 @@
+#include <algorithm>
+
 #include "checkers/caveats/catalogue.h"
 
 namespace assize::checkers {
@@ -7,6 +9,20 @@ namespace {
 /// Explains a stale OffsetFetch response only if the missing commit was not yet below the
 /// coordinator's high watermark. The coordinator must return every commit below that watermark.
 void observe_offset_fetch_below_high_watermark(Observation& seen) {
+    // From outside, the high watermark may lag until the new coordinator acknowledges a commit.
+    for (const OutsideView::Fetch& fetch : seen.trackers().outside.unstable_fetches) {
+        const auto& commits = seen.ledger().commits().find(
+            seen.ledger().find_group(fetch.group), seen.ledger().find_partition(fetch.partition));
+        const auto is_newer = [&](const state::CommitRequest& each) {
+            return each.ok() && fetch.elected < each.began && each.ended < fetch.event;
+        };
+        if (std::ranges::any_of(commits.requests, is_newer)) continue;
+        seen.add({Anomaly::kStaleOffsetFetch}, {.partition = fetch.partition, .group = fetch.group},
+                 {fetch.event,
+                  "without requireStable, a new coordinator used only the commits below its high "
+                  "watermark"},
+                 fetch.event);
+    }
     for (const StaleFetch& each : seen.stale_fetches()) {
         if (each.require_stable || each.high_watermark > each.committed.written_at) continue;
         seen.add(violation_of(each),
@@ -35,6 +51,7 @@ const Caveat kOffsetFetchBelowHighWatermark{
              .cause_in = CausePlace::kNodes},
     .explains = {Anomaly::kStaleOffsetFetch},
     .observe = observe_offset_fetch_below_high_watermark,
-    .release = CaveatRelease::kWithKraft};
+    .release = CaveatRelease::kWithKraft,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

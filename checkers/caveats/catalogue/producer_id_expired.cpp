@@ -7,6 +7,29 @@ namespace assize::checkers {
 
 namespace {
 
+/// Finds the batches that were retried after the producer had sent no new batch to the partition
+/// for producer.id.expiration.ms.
+void add_expiries_from_outside(Observation& seen) {
+    const auto& attempts = seen.trackers().outside.attempts;
+    for (const Duplicate& each : seen.duplicates()) {
+        const state::SentBatch* own = seen.ledger().sends().batch_of(each.send);
+        if (!own || own->producer_id < 0) continue;
+        sim::EventId newest = own->first_sent;
+        for (const state::SentBatch& other : seen.ledger().sends().batches()) {
+            if (other.partition == own->partition && other.producer_id == own->producer_id &&
+                other.base_offset >= 0 && other.ended < own->last_sent)
+                newest = std::max(newest, other.first_sent);
+        }
+        const sim::Duration idle = attempts.at(own->last_sent).at - attempts.at(newest).at;
+        for (const NodeSetup& node : seen.setup().nodes) {
+            if (node.id == own->last_broker && node.timeouts &&
+                idle >= node.timeouts->producer_id_expiration)
+                seen.add(each,
+                         {own->last_sent, "the batch was retried after producer.id.expiration.ms"});
+        }
+    }
+}
+
 /// Returns the append event of the producer's last batch that completed before `batch` was sent.
 sim::EventId last_answered_before(const state::Ledger& ledger, const state::WrittenBatch& batch) {
     if (batch.sent == state::kNoNumber) return batch.written;
@@ -41,6 +64,7 @@ sim::EventId last_in_order(const state::Ledger& ledger, const Reordering& found)
 }
 
 void observe_producer_id_expired(Observation& seen) {
+    if (!seen.setup().sees_nodes) return add_expiries_from_outside(seen);
     const state::Ledger& ledger = seen.ledger();
     const auto add_if_expired = [&](const auto& found, const state::WrittenBatch& batch,
                                     sim::EventId from, sim::EventId to) {
@@ -90,6 +114,7 @@ const Caveat kProducerIdExpired{
                            "age of record timestamps",
              .scenario = "producer_state_lost"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kReorderedWrite},
-    .observe = observe_producer_id_expired};
+    .observe = observe_producer_id_expired,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

@@ -31,6 +31,17 @@ void add_resets_by_stale_leader(Observation& seen) {
 }
 
 void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
+    const auto is_by_former_leader = [&](const state::OutOfOrder& refusal) {
+        const state::SentBatch& batch = seen.ledger().sends().batches()[refusal.batch];
+        const auto has_led = [&](sim::EventId from, sim::EventId to) {
+            return seen.trackers().outside.may_have_led(
+                seen.ledger().partition_name(batch.partition), refusal.broker, from, to);
+        };
+        return batch.broker != refusal.broker && has_led(state::kNoEvent, batch.first_sent) &&
+               !has_led(batch.first_sent, refusal.event);
+    };
+    add_refusals_from_outside(seen, "a former leader rejected a batch as out of order",
+                              is_by_former_leader);
     add_resets_by_stale_leader(seen);
     for (const RepeatedBatch& each : batches_in_new_epoch(seen)) {
         for (const state::OutOfOrder& refusal : refusals_of(seen.ledger(), each)) {
@@ -68,6 +79,7 @@ const Caveat kRebootstrapReachesStaleLeader{
              .client_does = "accepts a former leader after a rebootstrap, and resends a rejected "
                             "batch in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kRepeatedProcessing},
-    .observe = observe_rebootstrap_reaches_stale_leader};
+    .observe = observe_rebootstrap_reaches_stale_leader,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

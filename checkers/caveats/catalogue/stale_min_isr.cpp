@@ -26,6 +26,7 @@ const Caveat kStaleMinIsr{
              .cause_in = CausePlace::kNodes},
     .explains = kOfLosses,
     .observe = observe_stale_min_isr,
-    .release = CaveatRelease::kWithKraft};
+    .release = CaveatRelease::kWithKraft,
+    .needs_facts_of_nodes = false};
 
 }  // namespace assize::checkers

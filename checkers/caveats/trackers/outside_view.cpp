@@ -9,16 +9,27 @@ namespace assize::checkers {
 
 void OutsideView::on_event(const Events& event) {
     const std::string process(event.emitter ? run_.trace().name(event.emitter->process) : "");
-    if (const auto* sent = event.as<model::ProducerBatchSent>()) {
-        attempts.emplace(event.id,
-                         Attempt{sent->producer_id.value_or(-1), sent->producer_epoch.value_or(-1),
-                                 sent->base_sequence.value_or(-1)});
+    if (event.as<model::MessageSent>() || event.as<model::MessageReceived>()) {
+        on_message(event, process);
+    } else if (const auto* sent = event.as<model::ProducerBatchSent>()) {
+        attempts.emplace(
+            event.id, Attempt{event.at, sent->producer_id.value_or(-1),
+                              sent->producer_epoch.value_or(-1), sent->base_sequence.value_or(-1)});
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
         on_partition(*changed, event.id);
     } else if (const auto* lost = event.as<sim::HostLostPower>()) {
         on_disk_fault(lost->host, false, event.id);
     } else if (const auto* wiped = event.as<sim::HostWiped>()) {
         on_disk_fault(wiped->host, true, event.id);
+    } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
+        const auto log = partitions.find(run_.offsets_partition_of(fetched->group));
+        if (fetched->require_stable || log == partitions.end() || log->second.leaders.size() < 2)
+            return;
+        unstable_fetches.push_back({std::string(fetched->group), std::string(fetched->partition),
+                                    event.id, log->second.leaders.rbegin()->first});
+    } else if (const auto* fault = event.as<model::FaultBegan>()) {
+        if (fault->what.find("min.insync.replicas") == std::string::npos) return;
+        for (const NodeSetup& node : run_.setup().nodes) uninformed_.insert(node.name);
     } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
         std::erase_if(members, [&](const auto& each) {
             return each.second.group == ended->group && each.second.generation != ended->generation;
@@ -36,6 +47,32 @@ void OutsideView::on_event(const Events& event) {
         // A broker that restarts quickly can lead again without an election.
         if (event.as<model::ControllerActivated>()) controller_changed_ = event.id;
         for (auto& [name, partition] : partitions) note_leader(name, partition, event.id);
+    }
+}
+
+void OutsideView::on_message(const Events& event, const std::string& process) {
+    if (const auto* sent = event.as<model::MessageSent>()) {
+        if (sent->side != model::MessageSide::kRequest) return;
+        if (sent->api == "WriteTxnMarkers") marker_senders.emplace(event.id, process);
+        if (sent->api == "OffsetCommit" && event.about.message)
+            commits_in_flight_.emplace(*event.about.message,
+                                       LateCommit{process, event.id, event.id});
+        return;
+    }
+    const auto& got = *event.as<model::MessageReceived>();
+    if (got.api == "Fetch" && got.side == model::MessageSide::kResponse) {
+        if (!uninformed_.contains(process)) return;
+        for (const std::string& voter : run_.voters()) {
+            if (run_.processes().find(voter).host == got.peer) uninformed_.erase(process);
+        }
+    } else if (got.api == "OffsetCommit" && event.about.message) {
+        const auto request = commits_in_flight_.extract(*event.about.message);
+        if (!request) return;
+        const LateCommit& commit = request.mapped();
+        const auto [newest, is_first] = newest_commits_.try_emplace({commit.client, process}, 0);
+        if (commit.sent < newest->second)
+            late_commits.push_back({commit.client, commit.sent, event.id});
+        newest->second = std::max(newest->second, commit.sent);
     }
 }
 
@@ -71,12 +108,17 @@ void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId
     const LossOracle::PartitionState before = std::exchange(partition.state, *now);
     const std::int32_t leader = fact.leader.value_or(-1);
     if (now->leader_epoch != before.leader_epoch) partition.leaders.emplace(event, leader);
+    if (partition.left_behind.contains(leader))
+        losses.push_back({name, 0, 0, leader, fact.leader_epoch, event, Loss::Cause::kStaleMinIsr});
     note_leader(name, partition, event);
     for (const std::int32_t broker : now->isr) {
         const bool is_back =
             !before.isr.contains(broker) || (broker == leader && fact.leader_elected);
         if (is_back && run_.is_running(broker)) partition.struck.erase(broker);
     }
+    std::erase_if(partition.left_behind, [&](std::int32_t id) { return !now->elr.contains(id); });
+    if (leader != fact.controller && uninformed_.contains(run_.setup().node_name(leader)))
+        partition.left_behind.insert(now->elr.begin(), now->elr.end());
     // The controller's ELR is not trusted. A replica stays eligible while the ISR is too small to
     // commit, unless the replica has crashed (KIP-966).
     const bool keeps =

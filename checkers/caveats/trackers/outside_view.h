@@ -15,11 +15,18 @@ namespace assize::checkers {
 class OutsideView {
 public:
     using Events = EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
-                           sim::HostWiped, sim::ProcessStarted, model::ProducerBatchSent,
-                           model::ConsumerRebalanceEnded>;
+                           sim::HostWiped, sim::ProcessStarted, model::FaultBegan,
+                           model::MessageSent, model::MessageReceived, model::ProducerBatchSent,
+                           model::ConsumerRebalanceEnded, model::CommittedOffsetFetched>;
 
     struct Attempt {
+        sim::Instant at;
         std::int64_t producer_id, epoch, sequence;  // -1 without idempotence.
+    };
+    /// An OffsetCommit request that reached a broker after a later one from the same client.
+    struct LateCommit {
+        std::string client;
+        sim::EventId sent, received;
     };
     /// A member of the latest generation of its group.
     struct Member {
@@ -30,6 +37,11 @@ public:
         /// Set if the member is static, has restarted, and has rejoined without a rebalance.
         std::optional<sim::EventId> returned = std::nullopt;
     };
+    /// An offset that was fetched without requireStable, and the last election of a coordinator.
+    struct Fetch {
+        std::string group, partition;
+        sim::EventId event, elected;
+    };
     struct Partition {
         /// The leader of each leader epoch, or -1, by the event that first showed the epoch.
         std::map<sim::EventId, std::int32_t> leaders;
@@ -38,6 +50,8 @@ public:
         std::set<std::int32_t> eligible;
         /// The last power loss or wipe of each replica that has not caught up or led since.
         std::map<std::int32_t, sim::EventId> struck;
+        /// The replicas that entered the ELR while the leader had an old min.insync.replicas.
+        std::set<std::int32_t> left_behind;
     };
 
     /// Requires: `run` outlives this object, and receives each event first.
@@ -54,14 +68,23 @@ public:
     std::vector<Loss> losses;
     std::map<sim::EventId, Attempt> attempts;  // By the event producer_batch_sent.
     std::map<std::string, Member> members;     // By process.
+    std::vector<LateCommit> late_commits;
+    std::vector<Fetch> unstable_fetches;
+    std::map<sim::EventId, std::string> marker_senders;  // By WriteTxnMarkers request.
 
 private:
+    void on_message(const Events& event, const std::string& process);
     void on_partition(const model::PartitionChanged& fact, sim::EventId event);
     void on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event);
     void note_leader(const std::string& name, Partition& partition, sim::EventId event);
 
     const RunState& run_;
+    std::map<sim::MessageId, LateCommit> commits_in_flight_;
+    /// The sending of the newest commit that has arrived, by client and broker.
+    std::map<std::pair<std::string, std::string>, sim::EventId> newest_commits_;
     sim::EventId controller_changed_{0};
+    /// The brokers that have fetched no metadata since min.insync.replicas was changed.
+    std::set<std::string> uninformed_;
 };
 
 }  // namespace assize::checkers

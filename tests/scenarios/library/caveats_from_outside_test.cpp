@@ -24,24 +24,34 @@ namespace {
 const std::set<std::string_view> kRecognisedFromOutside{
     "acks-zero-reconnects",
     "all-replicas-lose-data",
+    "assignment-sent-once",
     "auto-commit-skips-unvalidated-position",
     "consumer-refused",
     "cooperative-revocation-skips-commit",
+    "coordinator-loads-uncommitted-state",
     "eligible-replicas-stay-down",
+    "epoch-bump-after-failed-send",
     "failed-batch-sequence-reused",
     "failed-send-written-late",
+    "first-batch-overtaken",
     "heartbeat-interval-above-session-timeout",
     "internal-topic-needs-more-brokers",
+    "late-offset-commit",
     "leadership-returns-in-flight",
+    "more-than-five-batches",
+    "offset-fetch-below-high-watermark",
     "processing-exceeds-poll-interval",
+    "producer-id-expired",
     "producer-snapshot-keeps-one-batch",
     "quorum-stays-down",
     "rebootstrap-disabled",
+    "rebootstrap-reaches-stale-leader",
     "rebootstrap-waits-for-trigger",
     "reset-to-latest",
     "restart-unnoticed",
     "session-timeout-out-of-range",
     "split-batch-overtaken",
+    "stale-min-isr",
     "static-leader-misses-partitions",
     "static-member-skips-second-round",
     "too-few-replicas",
@@ -114,6 +124,17 @@ void sync_each_record(checkers::RunConfig& setup) {
     for (checkers::TopicSetup& topic : setup.topics) topic.flush_messages = 1;
 }
 
+bool is_later_election(const sim::Event& event) {
+    const auto* changed = event.as<model::PartitionChanged>();
+    return changed && changed->leader_epoch > 0;
+}
+
+bool is_message_of(const sim::Event& event, std::string_view api) {
+    const auto* sent = event.as<model::MessageSent>();
+    const auto* received = event.as<model::MessageReceived>();
+    return (sent && sent->api == api) || (received && received->api == api);
+}
+
 void make_members_dynamic(checkers::RunConfig& setup) {
     setup.value_of = [all = setup.value_of](checkers::KeyOwner owner, std::string_view name,
                                             std::string_view key) {
@@ -124,10 +145,31 @@ void make_members_dynamic(checkers::RunConfig& setup) {
 const Withheld kWithheld[]{
     {"all-replicas-lose-data", nullptr, spare_first_broker},
     {"all-replicas-lose-data", nullptr, sync_each_record},
+    {"assignment-sent-once",
+     [](const sim::Event& event) { return is_message_of(event, "ConsumerGroupHeartbeat"); }},
     {"producer-snapshot-keeps-one-batch", is_any<sim::ProcessDied>},
+    {"rebootstrap-reaches-stale-leader", is_later_election},
     {"restart-unnoticed", is_any<model::ControllerActivated>},
     {"static-leader-misses-partitions", nullptr, make_members_dynamic},
     {"static-member-skips-second-round", nullptr, make_members_dynamic},
+    {"coordinator-loads-uncommitted-state",
+     [](const sim::Event& event) { return is_message_of(event, "WriteTxnMarkers"); }},
+    {"epoch-bump-after-failed-send", is_any<model::ProducerBatchFailed>},
+    {"first-batch-overtaken", is_any<model::ProducerBatchRetried>},
+    {"late-offset-commit",
+     [](const sim::Event& event) { return is_message_of(event, "OffsetCommit"); }},
+    {"more-than-five-batches",
+     [](const sim::Event& event) {
+         const auto* sent = event.as<model::ProducerBatchSent>();
+         return sent && sent->base_sequence == 5;
+     }},
+    {"offset-fetch-below-high-watermark", is_later_election},
+    {"producer-id-expired", nullptr,
+     [](checkers::RunConfig& setup) {
+         for (checkers::NodeSetup& node : setup.nodes)
+             node.timeouts->producer_id_expiration = sim::Duration::seconds(86'400);
+     }},
+    {"stale-min-isr", is_any<model::FaultBegan>},
 };
 
 TEST(CaveatsFromOutside, are_not_recognised_if_one_condition_is_missing) {

@@ -9,10 +9,12 @@
 
 #include "checkers/core/checker_assert.h"
 #include "reports/story/headline.h"
+#include "scenarios/batch/differences.h"
 #include "scenarios/batch/observers/probes/probes.h"
 #include "scenarios/batch/observers/race_recorder.h"
 #include "scenarios/batch/observers/witness_shape.h"
 #include "scenarios/batch/results/hunt_result.h"
+#include "scenarios/plan/kafka_release.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {
@@ -124,6 +126,30 @@ void observe_with(const Observer*& observer, RunOptions& options, const Argument
     });
 }
 
+/// Adds the differences between a real run, whose nodes had the release `version`, and the model.
+void compare_with_model(Outcome& outcome, const Plan& plan, const std::string& version,
+                        const Symptoms& real, const RunOptions& of_real) {
+    const auto found = differences_from_model(real, [&](bool is_real, std::uint64_t offset) {
+        Plan other = is_real ? plan : simulated_twin_of(plan, version);
+        other.seed += offset;
+        Symptoms symptoms;
+        const RunResult result = run_for_symptoms(other,
+                                                  {.max_time = of_real.max_time,
+                                                   .over_limit = of_real.over_limit,
+                                                   .sees_nodes = !plan.on},
+                                                  symptoms);
+        const bool is_complete = !result.lacks_verdict() && !result.stopped_early && !result.crash;
+        return is_complete ? std::optional(symptoms) : std::nullopt;
+    });
+    if (found) outcome.failures.insert(outcome.failures.end(), found->begin(), found->end());
+    if (!outcome.failures.empty()) {
+        outcome.ending = Outcome::Ending::kViolated;
+    } else if (!found) {
+        outcome.ending = Outcome::Ending::kUndecided;
+        outcome.why = "not compared: a further run of the plan has no verdict";
+    }
+}
+
 /// Replaces numbers with '#' and drops the text after "; ". For example, "process 3 failed at
 /// x.cpp:41; event #12" becomes "process # failed at x.cpp:#".
 std::string without_numbers(std::string_view line) {
@@ -187,7 +213,9 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
         outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
     };
-    const RunResult result = run(plan, options);
+    Symptoms symptoms;
+    const RunResult result =
+        limits.compares ? run_for_symptoms(plan, options, symptoms) : run(plan, options);
     outcome.trace_hash = result.trace_hash;
     outcome.stats = result.stats;
     outcome.run_impact = result.verdict.run_impact;
@@ -196,6 +224,8 @@ Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions option
         if (error.kind == RunError::Kind::kIdleFault) outcome.idle_faults.push_back(error.fault);
     }
     set_ending(outcome, result);
+    if (limits.compares && result.target && outcome.has_verdict() && !result.stopped_early)
+        compare_with_model(outcome, plan, result.target->version, symptoms, options);
     return outcome;
 }
 

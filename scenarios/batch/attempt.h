@@ -28,6 +28,12 @@ inline constexpr std::string_view kLimitPrefix = "limit.";
 /// The suffix of Failure::signature when an expectation is not met.
 inline constexpr std::string_view kNotAsExpected = "-not-as-expected";
 
+/// The factor by which limits of real time grow for a plan with real processes.
+inline constexpr int kSlownessOfRealRuns = 30;
+inline int slowness_of(const Plan& plan) {
+    return has_real_processes(plan) ? kSlownessOfRealRuns : 1;
+}
+
 /// Limits of one run of a hunt.
 struct AttemptLimits {
     std::uint64_t max_events = 5'000'000;
@@ -39,6 +45,9 @@ struct AttemptLimits {
     checkers::CaveatPolicy caveats = {.allows_all = true};
     /// True with --strict. An impact on users then fails the run even if no guarantee is violated.
     bool strict = false;
+    /// If true, a plan with real processes also fails if the model behaves differently (see
+    /// differences.h).
+    bool compares = false;
 };
 
 using SignatureOf = std::function<std::string(const checkers::PropertyVerdict&)>;

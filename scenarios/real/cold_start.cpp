@@ -78,7 +78,7 @@ void finish_cold_start(sim::Fiber& fiber, const Plan& plan, const ClusterUnderTe
     std::vector<model::NodeConfig> brokers = plan.cluster.nodes;
     std::erase_if(brokers, [](const model::NodeConfig& node) { return !node.is_broker(); });
     model::config::AdminConfig config;
-    config.release = plan.cluster.release();
+    config.release = cluster.release();
     config.default_api_timeout = kLimitOfColdStep;
     model::client::Admin admin(fiber, cluster.bootstrap(), config);
     create_internal_topics(fiber, plan, admin, brokers.front(), std::ssize(brokers));

@@ -48,6 +48,10 @@ public:
 
     model::Cluster* model_cluster() override { return nullptr; }
     void run_until(sim::Instant limit) override;
+    model::config::Release release() const override {
+        using enum model::config::Release;
+        return distribution_.is_at_least(4, 1) ? k4_4 : k3_9;
+    }
 
     sim::Duration start() override;
     bool is_up() const override { return is_warm_ && serves(); }
@@ -100,6 +104,7 @@ private:
     sim::Simulation& simulation_;
     const Plan& plan_;
     const model::ClusterConfig& config_;
+    const Distribution& distribution_;
     Nodes& nodes_;
     std::vector<std::string>& notes_;
     EventLoop& loop_;
@@ -126,6 +131,7 @@ RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
     : simulation_(simulation),
       plan_(plan),
       config_(plan.cluster),
+      distribution_(distribution),
       nodes_(nodes),
       notes_(notes),
       loop_(loop),
@@ -196,7 +202,7 @@ void RealCluster::note_overload() {
 }
 
 sim::Result<void, std::string> RealCluster::open_proxy() {
-    proxy_ = TRY(Proxy::open(loop_, nodes_.addresses()));
+    proxy_ = TRY(Proxy::open(loop_, nodes_.addresses(), distribution_.version));
     return {};
 }
 

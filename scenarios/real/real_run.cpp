@@ -7,6 +7,7 @@
 
 #include "scenarios/os/machine_state.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/clients/driver_jar.h"
 #include "scenarios/real/clients/java_clients.h"
 #include "scenarios/real/real_cluster.h"
@@ -51,7 +52,7 @@ private:
     ClusterResult make_cluster(sim::Simulation& simulation);
     void add_findings(RunResult& result);
 
-    const Plan& plan_;
+    Plan plan_;
     RunOptions options_;
     const Clock clock_ = options_.real_time ? Clock::kReal : Clock::kVirtual;
     reports::RealTarget target_{.has_virtual_time = !options_.real_time};
@@ -84,6 +85,9 @@ sim::Result<void, std::string> RealRun::prepare() {
     if (!plan_.on) return make_private_folder().map([&](const auto& made) { sockets_ = made; });
     const KafkaChoice choice = TRY(parse_kafka_choice(*plan_.on));
     kafka_ = TRY(find_distribution(choice, plan_.cluster));
+    if (std::string why = refusal_of_releases(plan_, kafka_.version, target_.clients); !why.empty())
+        return sim::Failure(std::move(why));
+    add_features_of_release(kafka_.version, plan_.cluster);
     nodes_ = TRY(Nodes::prepare(kafka_, plan_.cluster, folder, {}, clock_));
     sockets_ = nodes_->addresses().folder();
     target_.version = kafka_.version;

@@ -8,6 +8,9 @@
 #include <variant>
 
 #include "model/facts.h"
+#include "model/metadata/features.h"
+#include "scenarios/generate/random_kinds.h"
+#include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
@@ -188,6 +191,45 @@ std::vector<FileError> refusals_of_real_parts(const Plan& plan, std::string_view
                  fmt::format("{} cannot be given to the Java clients: {}", name, reason)});
     }
     return refusals;
+}
+
+bool needs_old_transactions(const Plan& plan, const std::string& nodes) {
+    if (plan.clients || !is_release_at_least(nodes, 4, 0)) return false;
+    // Produce has version 13 since 4.1, and TxnOffsetCommit has version 6 since 4.4.
+    if (!is_release_at_least(nodes, 4, 1)) return has_transactions(plan);
+    return !is_release_at_least(nodes, 4, 4) &&
+           std::ranges::count(plan.pipelines, PipelineOffsets::kInTransaction,
+                              &PipelinePlan::offsets) > 0;
+}
+
+std::string refusal_of_releases(const Plan& plan, const std::string& nodes,
+                                const std::string& clients) {
+    using namespace model::metadata;
+    const auto is_3x = [](const std::string& version) {
+        return !version.empty() && !is_release_at_least(version, 4, 0);
+    };
+    FeatureLevels levels = simulated_twin_of(plan, nodes).cluster.features;
+    const bool has_version_2 =
+        levels.emplace(kTransactionVersion, std::int16_t{2}).first->second > 1;
+    if (has_version_2 && needs_old_transactions(plan, nodes)) {
+        return fmt::format(
+            "our clients send transactional requests in versions that Kafka {} lacks: use 4.4 or "
+            "--clients, or set \"transaction.version\" = 1 in [cluster.features]",
+            nodes);
+    }
+    if (plan.cluster.zookeepers > 0 && is_release_at_least(nodes, 4, 0))
+        return fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports", nodes);
+    if (is_3x(nodes) && plan.cluster.zookeepers == 0 &&
+        (has_version_2 || levels[std::string(kEligibleLeaderReplicasVersion)] > 0))
+        return fmt::format("[cluster.features] has a level that Kafka {} lacks", nodes);
+    const auto has_new_group = [](const model::config::Settings& config) {
+        return format::has_consumer_protocol(config);
+    };
+    if ((is_3x(nodes) || is_3x(clients)) &&
+        (std::ranges::any_of(plan.consumers, has_new_group, &ConsumerPlan::config) ||
+         std::ranges::any_of(plan.pipelines, has_new_group, &PipelinePlan::consumer_config)))
+        return "group.protocol=consumer needs nodes and clients of Kafka 4.0 or later";
+    return {};
 }
 
 std::vector<std::string> notes_on_ignored_settings(const Plan& plan, Clock clock) {

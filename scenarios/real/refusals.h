@@ -20,6 +20,15 @@ std::vector<FileError> refusals_of(const Plan& plan, std::string_view path, Cloc
 /// Like refusals_of(), but for the real nodes and the real clients that the plan itself names.
 std::vector<FileError> refusals_of_real_parts(const Plan& plan, std::string_view path, Clock clock);
 
+/// Returns true if the plan's simulated clients cannot use transaction.version 2 with real nodes of
+/// the release `nodes`, although the release has it.
+bool needs_old_transactions(const Plan& plan, const std::string& nodes);
+
+/// Returns the reason why these releases of the nodes and the clients cannot run the plan, or an
+/// empty string if they can. A release is a text such as "3.9.2", or is empty for simulated parts.
+std::string refusal_of_releases(const Plan& plan, const std::string& nodes,
+                                const std::string& clients);
+
 /// Returns a note for each setting that real nodes ignore, because it configures the model's
 /// scheduling or hardware.
 std::vector<std::string> notes_on_ignored_settings(const Plan& plan, Clock clock);

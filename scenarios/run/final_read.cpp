@@ -20,7 +20,7 @@ namespace {
 model::config::ConsumerConfig reader_config(const World& world,
                                             model::config::IsolationLevel isolation) {
     model::config::ConsumerConfig config;
-    config.release = world.plan().cluster.release();
+    config.release = world.cluster().release();
     config.security = world.logins().security_of(kOperatorUser);
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.isolation_level = isolation;
@@ -46,7 +46,7 @@ FinalRead::FinalRead(World& world) : world_(world) {
 
 FinalRead::Spans FinalRead::ask_leaders(sim::Fiber& fiber) {
     model::config::AdminConfig config;
-    config.release = world_.plan().cluster.release();
+    config.release = world_.cluster().release();
     config.security = world_.logins().security_of(kOperatorUser);
     config.request_timeout = 5_s;
     config.default_api_timeout = 15_s;

@@ -17,6 +17,7 @@ public:
 
     model::Cluster* model_cluster() override { return cluster_.get(); }
     void run_until(sim::Instant limit) override { run_until_(limit); }
+    model::config::Release release() const override { return config_.release(); }
 
     sim::Duration start() override {
         cluster_->start();

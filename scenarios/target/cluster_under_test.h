@@ -75,6 +75,11 @@ public:
     virtual std::vector<std::string> judge(const checkers::CheckerSet&, checkers::Verdict&) {
         return {};
     }
+
+    // --- Clients.
+
+    /// Returns the release whose versions of requests the simulated clients must send.
+    virtual model::config::Release release() const = 0;
 };
 
 using ClusterResult = sim::Result<std::unique_ptr<ClusterUnderTest>, std::string>;

@@ -20,7 +20,7 @@ void Operator::begin(Job job) {
     jobs_ += 1;
     process_.spawn([this, job = std::move(job)](sim::Fiber& fiber) {
         model::config::AdminConfig config;
-        config.release = world_.plan().cluster.release();
+        config.release = world_.cluster().release();
         config.security = world_.logins().security_of(kOperatorUser);
         config.request_timeout = kRequestTimeout;
         config.default_api_timeout = 30_s;

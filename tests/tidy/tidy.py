@@ -74,7 +74,7 @@ LAYERS = {
     "scenarios": ["os", "supervisor", "plan", "generate", "format", "target", "workloads", "faults",
                   "run", "monitor", "batch", "real", "testing", "console", "tools", "cli"],
     "scenarios/tools": ["run", "info", "check", "serve", "inspect", "hunt", "audit", "sweep",
-                        "confirm"],
+                        "confirm", "real_hunt"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.

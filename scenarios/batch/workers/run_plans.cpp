@@ -50,12 +50,7 @@ void run_in_workers(std::size_t needed, const Workers::MakePlan& make_plan, RunS
 void run_plans(const std::vector<const Plan*>& plans, const RunPlansOptions& options,
                const OnOutcome& on_outcome) {
     const auto copy_plan = [&](std::uint64_t index) { return *plans[index]; };
-    RunPlansOptions scaled = options;
-    if (const auto real =
-            std::ranges::find_if(plans, [](const Plan* each) { return has_real_processes(*each); });
-        real != plans.end())
-        scaled.wall_seconds *= slowness_of(**real);
-    run_in_workers(plans.size(), copy_plan, start_for(plans, options.workers), scaled, on_outcome);
+    run_in_workers(plans.size(), copy_plan, start_for(plans, options.workers), options, on_outcome);
 }
 
 void run_plans(std::size_t count, const std::function<Plan(std::uint64_t index)>& make_plan,

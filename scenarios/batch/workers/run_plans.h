@@ -11,17 +11,11 @@
 
 namespace assize::scenarios {
 
-/// Returns the factor by which default limits of real time grow for the plan. A run on real Kafka
-/// takes far longer than a simulated run.
-inline int slowness_of(const Plan& plan) {
-    return has_real_processes(plan) ? 30 : 1;
-}
-
 struct RunPlansOptions {
     int workers = 1;
     AttemptLimits limits = {};
     std::function<bool()> interrupted = {};
-    int wall_seconds = 60;  // A run that takes longer is stopped, and ends with kOverLimit.
+    int wall_seconds = 60;  // See Workers::Options.
 };
 
 /// Receives the outcome of the plan with the given index. The function returns a number n, which

@@ -6,6 +6,7 @@
 #include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,6 +15,7 @@
 #include <csignal>
 #include <cstddef>
 #include <cstdio>
+#include <cstdlib>
 #include <cstring>
 #include <exception>
 #include <string_view>
@@ -55,6 +57,16 @@ void write_all(int socket, std::string_view text) {
     }
 }
 
+/// An empty record, with which a worker announces that its plan has real processes.
+constexpr std::string_view kRealRunBegins("\0\0\0\0\0\0\0\0", sizeof(std::uint64_t));
+
+/// Real processes keep their files in this folder. The parent removes it, because a worker that is
+/// killed in the middle of a run cannot.
+std::filesystem::path folder_of_worker(pid_t worker) {
+    std::error_code ignored;
+    return std::filesystem::temp_directory_path(ignored) / fmt::format("assize-{}", worker);
+}
+
 /// Waits for a child. If it crashed or was killed, ends this process in the same way.
 void share_fate_of(pid_t child) {
     int status = 0;
@@ -90,6 +102,10 @@ private:
         if (!plan_) receive();
         const Plan trunk = *plan_;
         is_abandoned_ = false;
+        if (has_real_processes(trunk)) {
+            write_all(socket_, kRealRunBegins);
+            if (mkdir(folder_.c_str(), 0700) == 0) setenv("TMPDIR", folder_.c_str(), 1);
+        }
         RunOptions options{.interrupted = [this] { return is_abandoned_; }};
         if (jobs_.start == RunStart::kBranchPoint) {
             options.branch = [&]() -> const Plan& { return fork_branches(trunk); };
@@ -141,6 +157,7 @@ private:
 
     const int socket_;
     const WorkerJobs& jobs_;
+    const std::filesystem::path folder_ = folder_of_worker(getpid());
     std::optional<Plan> plan_;  // The plan of the job whose outcome has not been sent yet.
     bool is_branch_ = false;
     bool is_abandoned_ = false;
@@ -289,9 +306,12 @@ WorkerProcess::WorkerProcess(const WorkerJobs& jobs) {
 
 WorkerProcess::~WorkerProcess() {
     if (process_ > 0) end_of(process_);
+    std::error_code ignored;
+    if (!folder_.empty()) std::filesystem::remove_all(folder_, ignored);
 }
 
 bool WorkerProcess::give(std::uint64_t job) {
+    is_real_ = false;
     return send(socket_.get(), &job, sizeof job, MSG_NOSIGNAL) == static_cast<ssize_t>(sizeof job);
 }
 
@@ -301,6 +321,11 @@ WorkerProcess::Answer WorkerProcess::read() {
     if (count < 0 && (errno == EAGAIN || errno == EINTR)) return {};
     if (count <= 0) return {.kind = Answer::Kind::kEnded};
     received_.append(buffer.data(), static_cast<std::size_t>(count));
+    if (received_.starts_with(kRealRunBegins)) {
+        received_.erase(0, kRealRunBegins.size());
+        is_real_ = true;
+        folder_ = folder_of_worker(process_);
+    }
     std::uint64_t size = 0;
     if (received_.size() < sizeof size) return {};
     std::memcpy(&size, received_.data(), sizeof size);

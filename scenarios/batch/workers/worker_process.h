@@ -3,6 +3,7 @@
 #include <sys/types.h>
 
 #include <cstdint>
+#include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>
@@ -48,6 +49,9 @@ public:
     /// Returns a descriptor that becomes readable when an outcome arrives or the process ends.
     int descriptor() const { return socket_.get(); }
 
+    /// Returns true if read() has learned that the plan of the current job has real processes.
+    bool is_real() const { return is_real_; }
+
     struct Answer {
         enum class Kind : std::uint8_t { kNotYet, kOutcome, kEnded };
         Kind kind = Kind::kNotYet;
@@ -73,6 +77,8 @@ private:
     OwnedDescriptor log_;  // An in-memory file that holds everything the current job has printed.
     pid_t process_ = -1;
     std::string received_;
+    bool is_real_ = false;
+    std::filesystem::path folder_;  // The temporary folder of the process, if it has needed one.
 };
 
 }  // namespace assize::scenarios

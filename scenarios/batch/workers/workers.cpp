@@ -110,10 +110,12 @@ std::optional<Outcome> Workers::bury(WorkerSlot& seat) {
 }
 
 std::optional<Outcome> Workers::stop_if_too_long(WorkerSlot& seat) const {
-    if (seat.task->begun.elapsed_ns() < options_.wall_seconds * kSecondNs) return std::nullopt;
+    const std::int64_t seconds =
+        std::int64_t{options_.wall_seconds} * (seat.process->is_real() ? kSlownessOfRealRuns : 1);
+    if (seat.task->begun.elapsed_ns() / kSecondNs < seconds) return std::nullopt;
     seat.process.reset();
     return Outcome{.ending = Outcome::Ending::kOverLimit,
-                   .why = fmt::format("it ran for {} s of real time", options_.wall_seconds)};
+                   .why = fmt::format("it ran for {} s of real time", seconds)};
 }
 
 }  // namespace assize::scenarios

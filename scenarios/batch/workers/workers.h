@@ -42,8 +42,10 @@ public:
     struct Options {
         int count = 1;
         AttemptLimits limits = {};
-        int wall_seconds = 60;  // A run that takes longer is stopped, and ends with kOverLimit.
-        int poll_ms = 100;      // The interval at which take() checks limits and interruptions.
+        /// A run is stopped after this time, multiplied by the slowness_of() its plan. It then ends
+        /// with kOverLimit.
+        int wall_seconds = 60;
+        int poll_ms = 100;  // The interval at which take() checks limits and interruptions.
         RunStart start = RunStart::kBeginning;
     };
     /// Creates the plan of a job. The function is called in a worker, which has a copy of this

@@ -1,6 +1,7 @@
 #include "scenarios/cli/shared_options.h"
 #include "scenarios/tools/hunt/hunt_command.h"
 #include "scenarios/tools/hunt/mpi/mpi_ranks.h"
+#include "scenarios/tools/real_hunt/real_hunt.h"
 
 namespace assize::scenarios {
 
@@ -12,6 +13,7 @@ void add_hunt(Command& command) {
         "it\n"
         "many times, as assize serve does, and injects faults at its requests.");
     options.join_ranks = join_mpi_ranks;
+    options.real_options = real_hunt_options;
 
     const auto add = [&](const char* name, std::string& value, const char* meaning,
                          const char* type) {
@@ -39,6 +41,18 @@ void add_hunt(Command& command) {
         "NAME");
     add("--speed", options.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
         "N");
+    command.option(
+        "--on", "TARGET", options.on,
+        "Search in a real Kafka. TARGET is a version, such as kafka:4.4.0, or kafka:FOLDER");
+    command.option(
+        "--clients", "LIBRARY", options.clients,
+        "Use Kafka's own Java clients. LIBRARY is a version, such as java:4.4.0, or java:FOLDER");
+    command
+        .option("--screen", "N", options.screen,
+                "Simulate N plans to choose the plan of each real run (default: 24)")
+        ->check(CLI::Range(1, 500));
+    command.flag("--compare", options.compare,
+                 "Also fail if the model and the real processes behave differently");
     add_set(command, options.settings);
     // Replace the example in the help of --set. Without a scenario file, a hunt generates random
     // scenarios, and --set then accepts only a few keys.

@@ -18,6 +18,7 @@
 #include "model/config/words.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/owned_descriptor.h"
+#include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/nodes/java.h"
 #include "sim/running_hash.h"
 
@@ -92,15 +93,10 @@ sim::Result<void, std::string> check_release(const Distribution& found, const Ka
             fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
                         found.version, to_string(default_kafka_for(cluster))));
     }
-    // Reject older releases, because the simulated clients send fixed request versions and do not
-    // negotiate them (see client::versions).
-    if (cluster.zookeepers > 0 ? !found.is_at_least(3, 9) : !found.is_at_least(4, 1)) {
-        return sim::Failure(
-            fmt::format("Kafka {} does not have the versions of requests that our clients send: a "
-                        "plan with ZooKeeper needs 3.9, and a plan with KRaft 4.1 or later",
-                        found.version));
-    }
-    return {};
+    if (found.is_at_least(3, 5)) return {};
+    return sim::Failure(fmt::format(
+        "Kafka {} does not have the versions of requests that our clients send: use 3.5 or later",
+        found.version));
 }
 
 sim::Result<void, std::string> check_versions(const Distribution& found, const KafkaChoice& choice,
@@ -207,9 +203,7 @@ int Distribution::java_release() const {
 }
 
 bool Distribution::is_at_least(int major, int minor) const {
-    std::pair<int, int> own;
-    std::sscanf(version.c_str(), "%d.%d", &own.first, &own.second);
-    return own >= std::pair(major, minor);
+    return is_release_at_least(version, major, minor);
 }
 
 bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& cluster) {

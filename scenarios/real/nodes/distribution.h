@@ -53,7 +53,7 @@ using Progress = std::function<void(const std::string&)>;
 /// this function at the same time.
 /// Fails: Java is missing or too old, the download fails, or the folder has no jars. The message
 /// says what to do instead. The function also fails if the release does not suit `cluster`.
-/// ZooKeeper needs Kafka 3.9, and KRaft needs 4.1 or later. Clients need 3.0 or later.
+/// Nodes need Kafka 3.5 or later, and ZooKeeper a release before 4.0. Clients need 3.0 or later.
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress = {});

@@ -37,6 +37,8 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
 
 std::vector<std::string> feature_arguments(const model::ClusterConfig& cluster,
                                            const Distribution& distribution) {
+    // Older releases have none of the features that a plan can set.
+    if (!distribution.is_at_least(4, 0)) return {};
     model::metadata::FeatureLevels levels = cluster.features;
     // If metadata.version is set, Kafka derives the other feature levels from it, but the model
     // does not. So pass all of the model's levels explicitly, to get the same levels in both.

@@ -148,7 +148,13 @@ sim::Result<std::unique_ptr<Nodes>, std::string> Nodes::make(const Distribution&
                                                            .format = format});
     };
     for (const model::NodeConfig& node : cluster.nodes) {
-        const auto settings = kafka_settings(cluster, node, addresses);
+        auto settings = kafka_settings(cluster, node, addresses);
+        // Before 3.9, a node refuses to advertise its controller listener, which comes last.
+        if (node.is_controller() && !distribution.is_at_least(3, 9)) {
+            std::string& listeners = settings.at("advertised.listeners");
+            listeners = listeners.substr(0, listeners.find(','));
+            if (!node.is_broker()) settings.erase("advertised.listeners");
+        }
         if (cluster.zookeepers > 0) {
             // With ZooKeeper, a broker formats its folders itself.
             add(node.name(), "kafka.Kafka", settings,

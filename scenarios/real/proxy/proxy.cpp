@@ -5,6 +5,7 @@
 
 #include "model/zookeeper/protocol.h"
 #include "model/zookeeper/zab/options.h"
+#include "scenarios/real/proxy/old_versions.h"
 #include "scenarios/real/proxy/relay.h"
 #include "sim/network/network.h"
 
@@ -19,8 +20,10 @@ constexpr sim::Duration kClosedPortInterval = sim::Duration::milliseconds(20);
 }  // namespace
 
 sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(EventLoop& loop,
-                                                             const Addresses& addresses) {
+                                                             const Addresses& addresses,
+                                                             const std::string& version) {
     std::unique_ptr<Proxy> proxy(new Proxy(loop, addresses));
+    proxy->version_ = version;
     for (const NodeServices& source : addresses.nodes()) {
         const bool is_zookeeper =
             std::ranges::count(source.services, Service::kZooKeeperClient) > 0;
@@ -87,7 +90,8 @@ void Proxy::accept_simulated(sim::Fiber& fiber, const std::string& node, Service
             fiber.spawn([this, own, service, connection](sim::Fiber& relaying) {
                 sim::Connection held = std::move(*connection);
                 RealSocket socket(loop_, own);
-                relay(relaying, socket, held, relayed_as(service, Relayed::kKafkaServer));
+                relay(relaying, socket, held, relayed_as(service, Relayed::kKafkaServer),
+                      {.rewrite_request = std::bind_front(lower_request_version, version_)});
             });
         }
     }

@@ -25,11 +25,12 @@ inline constexpr std::array<std::string_view, 2> kFactsOfProxy = {model::Message
 /// the simulated network. relay.h describes how one connection is handled.
 class Proxy {
 public:
-    /// Listens on the real ports through which the nodes reach each other.
+    /// Listens on the real ports through which the nodes reach each other. `version` is the release
+    /// of the nodes (see old_versions.h).
     /// Requires: The arguments and this object must outlive the fibers (see Simulation::end()).
     /// Fails: A port cannot be opened. The message contains the port and the system's error.
-    static sim::Result<std::unique_ptr<Proxy>, std::string> open(EventLoop& loop,
-                                                                 const Addresses& addresses);
+    static sim::Result<std::unique_ptr<Proxy>, std::string> open(
+        EventLoop& loop, const Addresses& addresses, const std::string& version = "4.4.0");
 
     /// Makes the simulated process that owns `fiber` act as the proxy of `node`, until that process
     /// ends. Returns immediately. A simulated port refuses connections while the node's real port
@@ -51,6 +52,7 @@ private:
 
     EventLoop& loop_;
     const Addresses& addresses_;
+    std::string version_;
     /// The ports to which each node connects. They are kept across restarts of the node.
     std::map<std::string, std::vector<std::pair<Service, std::shared_ptr<Exit>>>> exits_;
     std::map<std::string, model::zookeeper::ConnectResponse> sessions_;  // By broker.

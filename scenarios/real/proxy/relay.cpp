@@ -195,7 +195,7 @@ struct RelayDirections {
 
     sim::NetworkError to_node(sim::Fiber& fiber) {
         for (;;) {
-            const auto frame = connection.receive(fiber, std::numeric_limits<std::size_t>::max());
+            auto frame = connection.receive(fiber, std::numeric_limits<std::size_t>::max());
             if (!frame) {
                 if (frame.error() == sim::NetworkError::kEnd) node.shutdown_send();
                 return frame.error();
@@ -206,6 +206,7 @@ struct RelayDirections {
             if (kind == Relayed::kKafkaClient)
                 message = messages.on_response(*frame, ErrorOfResponse::kSkipped);
             if (message) emit_received(fiber.incarnation(), *message, connection.last_received());
+            if (message && taps.rewrite_request) taps.rewrite_request(*frame);
             if (const auto sent = node.send(fiber, *frame); !sent) return sent.error();
         }
     }

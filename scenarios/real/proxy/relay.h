@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <functional>
 #include <span>
+#include <vector>
 
 #include "scenarios/real/proxy/real_socket.h"
 #include "sim/network/connection.h"
@@ -36,13 +37,15 @@ struct RelayTaps {
     std::function<void(std::span<const std::byte>)> on_first_frame = {};
     /// Receives each whole request of a Kafka client. The result may be empty.
     std::function<OnResponse(std::span<const std::byte>)> on_request = {};
+    /// May change a whole request before a Kafka server gets it.
+    std::function<void(std::vector<std::byte>&)> rewrite_request = {};
 };
 
 /// Relays bytes in both directions between a real node and a simulated connection, until both
 /// streams have ended or one of them is broken. The end of a stream and a reset are also relayed.
 ///
-/// Each frame from the node becomes one simulated frame. The relay changes no bytes, so even a
-/// wrong size prefix reaches the receiver. Each direction buffers one frame, and reads no more
+/// Each frame from the node becomes one simulated frame. The relay itself changes no bytes, so even
+/// a wrong size prefix reaches the receiver. Each direction buffers one frame, and reads no more
 /// until that frame has been accepted. For Kafka's messages, the relay emits the same events as a
 /// simulated node.
 void relay(sim::Fiber& fiber, RealSocket& node, sim::Connection& connection, Relayed kind,

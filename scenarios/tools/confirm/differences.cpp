@@ -7,6 +7,7 @@
 #include <map>
 #include <span>
 
+#include "scenarios/batch/differences.h"
 #include "scenarios/tools/inspect/examined_run.h"
 
 namespace assize::scenarios::confirm {
@@ -15,9 +16,6 @@ namespace {
 
 constexpr std::size_t kDifferencesMost = 4;
 constexpr std::string_view kLeadersOf = "leaders of ";
-constexpr std::string_view kKindsWithErrors[] = {
-    "call_failed",           "offset_commit_ended", "operator_answered", "producer_batch_retried",
-    "producer_batch_failed", "producer_failed",     "transaction_ended"};
 
 /// The successive leaders of a partition, or the successive errors of a client.
 struct ValueSequence {
@@ -29,7 +27,7 @@ struct ValueSequence {
 /// Returns the error that a client received in the event. Returns an empty string if the event has
 /// no client error.
 std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
-    if (std::ranges::count(kKindsWithErrors, log.kind_of(index)) == 0) return {};
+    if (std::ranges::count(kEventsWithClientErrors, log.kind_of(index)) == 0) return {};
     return log.text(index, "error").value_or("");
 }
 

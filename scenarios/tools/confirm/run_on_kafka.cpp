@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <algorithm>
 #include <utility>
 #include <vector>
 
@@ -16,14 +15,6 @@ namespace {
 
 void say_step(const CommonOptions& common, const std::string& sentence) {
     if (!common.quiet && common.progress != "none") fmt::print(stderr, "assize: {}\n", sentence);
-}
-
-bool commits_offsets_by_topic_id(const Plan& plan) {
-    const auto level = plan.cluster.features.find(model::metadata::kTransactionVersion);
-    return plan.cluster.zookeepers == 0 &&
-           (level == plan.cluster.features.end() || level->second >= 2) &&
-           std::ranges::count(plan.pipelines, PipelineOffsets::kInTransaction,
-                              &PipelinePlan::offsets) > 0;
 }
 
 }  // namespace
@@ -39,12 +30,9 @@ sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Pla
             real::is_wrong_choice(choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kInternal;
         return sim::Failure(LoadError{code, found.error()});
     }
-    if (!is_for_clients && !plan.clients && !found->is_at_least(4, 4) &&
-        commits_offsets_by_topic_id(plan)) {
-        return sim::Failure(bad_input(
-            "a pipeline sends TxnOffsetCommit in version 6, which needs Kafka 4.4: use that, or "
-            "set \"transaction.version\" = 1 in [cluster.features]"));
-    }
+    const std::string refusal = real::refusal_of_releases(
+        plan, is_for_clients ? "" : found->version, is_for_clients ? found->version : "");
+    if (!refusal.empty()) return sim::Failure(bad_input(refusal));
     if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
     on = to_string(choice);
     return std::move(*found);

@@ -8,9 +8,11 @@
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "reports/words/sentences.h"
+#include "scenarios/batch/differences.h"
 #include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/console/interrupt.h"
@@ -162,9 +164,10 @@ std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
         progress.show([&] { return fmt::format("{} of {} plans", ended, corpus.size()); });
         return InterruptGuard::is_interrupt_requested();
     };
-    std::map<std::pair<Judged, std::string>, std::vector<std::size_t>> by_limits;
+    std::map<std::tuple<Judged, std::string, bool>, std::vector<std::size_t>> by_limits;
     for (std::size_t i = 0; i < corpus.size(); ++i) {
-        by_limits[{corpus[i].judged(), corpus[i].failure.caveat}].push_back(i);
+        by_limits[{corpus[i].judged(), corpus[i].failure.caveat, corpus[i].limits().compares}]
+            .push_back(i);
     }
     for (const auto& group : by_limits) {
         const std::vector<std::size_t>& chosen = group.second;
@@ -284,6 +287,7 @@ bool CorpusEntry::is_open() const {
 AttemptLimits CorpusEntry::limits() const {
     AttemptLimits of_run{.judged = judged(), .strict = judged() == Judged::kAll};
     if (!failure.caveat.empty()) of_run.caveats.denied = {failure.caveat};
+    of_run.compares = failure.property == kDifferenceProperty;
     return of_run;
 }
 

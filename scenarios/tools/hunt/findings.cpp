@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "scenarios/batch/differences.h"
 #include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/subprocess.h"
@@ -71,7 +72,14 @@ void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
         if (outcome.ending != Outcome::Ending::kHeld) add_open(seed, outcome);
         return;
     }
-    const Failure& failure = outcome.failures.front();
+    // The violations of one run usually have the same cause, but its differences need not.
+    for (const Failure& each : outcome.failures) {
+        if (&each == &outcome.failures.front() || each.property == kDifferenceProperty)
+            add_failure(seed, each, outcome);
+    }
+}
+
+void Findings::add_failure(std::uint64_t seed, const Failure& failure, const Outcome& outcome) {
     FailureKind* kind = find_kind(result_.kinds, failure);
     // Only the first shard runs the plans of the corpus. To recognize a known failure, every other
     // shard looks up the failure's signature in the corpus.
@@ -169,7 +177,8 @@ FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
                                                                .open_plan = open_plan_of(failure),
                                                                .first_run = result_.runs});
     for (const Failure& other : outcome.failures) {
-        if (other.property != failure.property) kind.also.push_back(other.property);
+        if (other.property != failure.property && other.property != kDifferenceProperty)
+            kind.also.push_back(other.property);
     }
     result_.last_new_run = result_.runs;
     shortest_.emplace(failure.signature, FailedRun{plan, outcome.stats.events});
@@ -197,7 +206,9 @@ void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string&
     // Save no plan if the failure is an unmet expectation of the scenario, because the scenario
     // itself reproduces such a failure.
     if (kind.failure.signature.ends_with(kNotAsExpected)) return;
-    const auto corpus_entry = keep(options_.keep_in, plan, kind.failure, note);
+    if (options_.hint) kind.hint = options_.hint(plan, kind.failure);
+    const auto corpus_entry = keep(options_.keep_in, plan, kind.failure,
+                                   kind.hint.empty() ? note : kind.hint + "\n" + note);
     if (corpus_entry) {
         kind.plan_file = *corpus_entry;
     } else {
@@ -205,9 +216,11 @@ void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string&
     }
 }
 
-void Findings::add_shrunk(std::size_t index, const Shrunk& shrunk) {
+void Findings::add_shrunk(std::size_t index, Shrunk shrunk) {
     FailureKind& kind = result_.kinds.at(index);
     const Plan& original = plan_of(kind);
+    // The shrinker of real plans may not have run the original plan.
+    shrunk.events_at_first = shortest_.at(kind.failure.signature).events;
     kind.faults_found = original.faults.size();
     kind.failure = shrunk.failure;
     kind.faults = shrunk.plan.faults.size();

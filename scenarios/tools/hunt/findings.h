@@ -23,7 +23,7 @@ public:
     void add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
                         const Outcome& second);
     /// Replaces the plan of a kind of failure with a smaller plan.
-    void add_shrunk(std::size_t kind, const Shrunk& shrunk);
+    void add_shrunk(std::size_t kind, Shrunk shrunk);
 
     HuntResult& result() { return result_; }
     const HuntResult& result() const { return result_; }
@@ -41,6 +41,7 @@ private:
         std::uint64_t events;
     };
 
+    void add_failure(std::uint64_t seed, const Failure& failure, const Outcome& outcome);
     FailureKind& add_kind(const Failure& failure, const Plan& plan, const CorpusEntry* replayed,
                           const Outcome& outcome);
     FailureKind& add_known(const CorpusEntry& corpus_entry, const Failure& failure,

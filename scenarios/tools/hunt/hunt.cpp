@@ -224,12 +224,15 @@ void Hunt::add(std::uint64_t job, Outcome outcome) {
         }
         return;
     }
+    const std::size_t kinds_before = findings_.result().kinds.size();
     if (jobs_.is_replay(job)) {
         findings_.add_replayed(jobs_.corpus_entry(job), outcome);
     } else {
         findings_.add_fresh(jobs_.seed(job), outcome);
     }
-    if (!deserves_second_run(job, outcome)) return;
+    // A real run is expensive, so repeat it only if it has found a new kind of failure.
+    const bool is_new = !jobs_.is_replay(job) && findings_.result().kinds.size() > kinds_before;
+    if (options_.has_real_processes ? !is_new : !deserves_second_run(job, outcome)) return;
     first_outcomes_.emplace(job, std::move(outcome));
     repeats_.push_back(job);
 }
@@ -245,10 +248,11 @@ bool Hunt::deserves_second_run(std::uint64_t job, const Outcome& outcome) const 
 
 /// Returns true if the hunt uses scenario files and some runs lost records. Returns false for a
 /// hunt on random clusters. Each run of such a hunt has a different configuration, so the losses
-/// have no common explanation.
+/// have no common explanation. Also returns false if the runs are real, and therefore expensive.
 bool Hunt::has_losses_to_explain() const {
     const auto& seeds = findings_.result().loss_seeds;
-    return !seeds.empty() && !options_.source.file(seeds.front()).empty();
+    return !seeds.empty() && !options_.source.file(seeds.front()).empty() &&
+           !options_.has_real_processes;
 }
 
 void Hunt::explain_losses() {
@@ -292,10 +296,12 @@ void Hunt::shrink_all() {
 
 /// Returns the time available for shrinking the next failure, if `kinds` failures remain.
 std::int64_t Hunt::seconds_to_shrink(std::size_t kinds) const {
-    if (!options_.limits.budget_seconds) return kShrinkSeconds;
+    const int slowness = options_.has_real_processes ? kSlownessOfRealRuns : 1;
+    if (!options_.limits.budget_seconds) return kShrinkSeconds * slowness;
     const std::int64_t end = *options_.limits.budget_seconds * kNsPerSecond * kSearchPart / 100;
     const std::int64_t left = (end - stopwatch_.elapsed_ns()) / kNsPerSecond;
-    return std::min(left, std::max(left / static_cast<std::int64_t>(kinds), kLeastShrinkSeconds));
+    return std::min(
+        left, std::max(left / static_cast<std::int64_t>(kinds), kLeastShrinkSeconds * slowness));
 }
 
 // --- Deciding when the hunt ends.

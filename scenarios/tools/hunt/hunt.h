@@ -61,6 +61,10 @@ struct HuntOptions {
     std::function<void(const HuntResult& so_far)> on_progress = {};
     /// Called after a new kind of failure has been saved, and again after it has been shrunk.
     std::function<void(const HuntResult& so_far)> on_new_kind = {};
+    /// True if the runs have real processes. Fewer runs are then repeated, and shrinking may take
+    /// longer.
+    bool has_real_processes = false;
+    std::function<std::string(const Plan&, const Failure&)> hint = {};  // See FailureKind::hint.
 };
 
 /// Runs the plans of the corpus and then new seeds, and groups the failures by signature. The plan

@@ -16,6 +16,7 @@
 
 #include "reports/html/document_html.h"
 #include "reports/words/sentences.h"
+#include "scenarios/batch/differences.h"
 #include "scenarios/batch/results/hunt_result.h"
 #include "scenarios/batch/results/junit.h"
 #include "scenarios/batch/results/plan_comment.h"
@@ -141,12 +142,13 @@ ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
 constexpr std::int64_t kExplainingNs = 10'000'000'000;
 
 /// Runs a plan in a child process, because the run may crash. Returns the run folder, or an empty
-/// path if no folder was written.
-std::filesystem::path run_example(const std::string& plan, const std::filesystem::path& out) {
+/// path if no folder was written. A failure with a hint has real processes, and gets more time.
+std::filesystem::path run_example(const FailureKind& kind, const std::filesystem::path& out) {
     std::error_code error;
     std::filesystem::remove(out / "latest", error);
     run_and_capture({std::filesystem::read_symlink("/proc/self/exe", error), "run", "--quiet",
-                     "--max-wall=10s", "--out=" + out.string(), plan},
+                     kind.hint.empty() ? "--max-wall=10s" : "--max-wall=300s",
+                     "--out=" + out.string(), kind.plan_file},
                     StandardError::kDropped);
     return latest_run_in(out);
 }
@@ -177,10 +179,11 @@ void add_stories(HuntResult& result, const std::filesystem::path& folder) {
         if (result.interrupted || InterruptGuard::is_interrupt_requested()) return;
         FailureKind& kind = result.kinds[i];
         if (ends_process(kind.failure) || kind.failure.property == kDeterminismProperty) continue;
+        if (kind.failure.property == kDifferenceProperty) continue;
         std::filesystem::path run = kind.run_folder;
         const bool is_small = !kind.plan_file.empty() && (kind.shrink_runs > 0 || kind.was_known);
         if (run.empty() && is_small && stopwatch.elapsed_ns() < kExplainingNs)
-            run = run_example(kind.plan_file, folder / fmt::format("failure-{}", i + 1));
+            run = run_example(kind, folder / fmt::format("failure-{}", i + 1));
         if (!run.empty()) add_story(kind, run);
     }
 }
@@ -273,11 +276,7 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
     // The command that reproduces a session is a hunt with one run. The seed alone is not enough,
     // because the faults also depend on the requests that a hunt observes in its first session.
-    hunt.source.reproduce = [command = hunt.command, first = hunt.seed](std::uint64_t seed) {
-        const std::string option = " --seed " + seed_text(first);
-        return std::string(command).replace(command.find(option), option.size(),
-                                            " --seed " + seed_text(seed) + " --runs 1");
-    };
+    hunt.source.reproduce = hunts_of_one_run(hunt);
     SessionPool::Options sessions{
         .serve = std::move(serve),
         .command = settings.command,
@@ -350,6 +349,11 @@ bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
+    if (settings.is_real() && !settings.command.empty())
+        return print_error(ExitCode::kUsage,
+                           "--on, --clients and --compare do not work with -- COMMAND");
+    if (!settings.is_real() && settings.screen != HuntSettings::kUsualScreen)
+        return print_error(ExitCode::kUsage, "--screen needs --on or --clients");
     if (!settings.command.empty()) return run_application_hunt(settings, common);
     if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
     const std::unique_ptr<Ranks> ranks = settings.join_ranks();
@@ -357,7 +361,8 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     // mpirun starts one rank for each core.
     if (ranks && settings.shard.empty()) settings.shard = "1/1";
     if (ranks && settings.workers.empty()) settings.workers = "1";
-    auto options = hunt_options(settings);
+    auto options =
+        settings.is_real() ? settings.real_options(settings, common) : hunt_options(settings);
     if (!options) return print_error(options.error());
     options->ranks = ranks.get();
     if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);

@@ -41,6 +41,7 @@ static void members(JsonMembers& json, FailureKind& kind) {
     json.required("shrink_runs", kind.shrink_runs);
     json.optional("first_run", kind.first_run);
     json.optional("fault_lines", kind.fault_lines);
+    if (json.is_reading() || !kind.hint.empty()) json.optional("hint", kind.hint);
     if (!json.is_reading() && kind.run_folder.empty()) return;
     json.optional("run", kind.run_folder);
     json.optional("replay", kind.replay);

@@ -15,6 +15,7 @@
 #include "reports/words/quoting.h"
 #include "reports/words/sentences.h"
 #include "scenarios/batch/attempt.h"
+#include "scenarios/batch/differences.h"
 #include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/console/build_info.h"
 #include "scenarios/generate/swarm/races.h"
@@ -42,6 +43,7 @@ std::string effect_of_failure(const Failure& failure) {
         {kCrashProperty, "crashed the simulator"},
         {kInternalErrorProperty, "hit a bug in Assize"},
         {kDeterminismProperty, "had different events on a second try"},
+        {kDifferenceProperty, "differed from the model"},
         {"app.at-least-once", "missed records"},
         {"app.at-most-once", "duplicated records"},
         {"app.progress", "left the application stuck"},
@@ -68,6 +70,7 @@ std::string label_of_failure(const Failure& failure) {
     if (failure.property == kCrashProperty) return "CRASHED";
     if (failure.property == kInternalErrorProperty) return "INTERNAL ERROR";
     if (failure.property == kDeterminismProperty) return "NOT DETERMINISTIC";
+    if (failure.property == kDifferenceProperty) return "DIFFERENT";
     return failure.signature.ends_with(kNotAsExpected) ? "NOT AS EXPECTED" : "FAILED";
 }
 
@@ -133,11 +136,16 @@ private:
         std::string label = label_of_failure(result_.kinds.front().failure);
         std::string effect = effect_of_failure(result_.kinds.front().failure);
         std::int64_t failed = 0;
+        bool has_difference = false;
         for (const FailureKind& kind : result_.kinds) {
             failed += kind.runs;
+            has_difference |= kind.failure.property == kDifferenceProperty;
             if (label_of_failure(kind.failure) != label) label = "FAILED";
             if (effect_of_failure(kind.failure) != effect) effect = "failed";
         }
+        // A run with several differences counts for each of their kinds.
+        if (has_difference && result_.endings.contains("violated"))
+            failed = result_.endings.at("violated");
         const std::int64_t kinds = std::ssize(result_.kinds);
         if (failed == 0)
             return {Tone::kBad, label, count_of(kinds, "plan") + " of the corpus " + effect};
@@ -190,6 +198,7 @@ private:
         } else {
             add_evidence(kind);
         }
+        document_.paragraph(kind.hint);
         if (kind.was_known) document_.paragraph("The corpus had this failure before the hunt.");
         if (!kind.open_plan.empty()) {
             document_.paragraph(fmt::format(

@@ -246,6 +246,11 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
                             .settings = settings.settings});
     if (settings.broker_config) command += " --broker-config " + for_shell(*settings.broker_config);
     if (!settings.bug.empty()) command += " --bug " + settings.bug;
+    if (settings.on) command += " --on " + for_shell(*settings.on);
+    if (settings.clients) command += " --clients " + for_shell(*settings.clients);
+    if (settings.compare) command += " --compare";
+    if (settings.screen != HuntSettings::kUsualScreen)
+        command += fmt::format(" --screen {}", settings.screen);
     if (!settings.speed.empty()) command += " --speed " + for_shell(settings.speed);
     // When hunting in a real application, include --budget in the command. The budget determines
     // the durations of the faults, so the same seed with another budget gives different plans.
@@ -278,6 +283,7 @@ void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
         const bool is_of_same =
             kept.app && kept.scenario == own.scenario && kept.title == own.title;
         if (settings.command.empty() ? kept.app.has_value() : !is_of_same) return true;
+        if (corpus_entry.limits().compares && !settings.compare) return true;
         if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
         if (expected_to_hold.contains(corpus_entry.failure.property)) return false;
         const std::string& caveat = corpus_entry.failure.caveat;
@@ -327,7 +333,16 @@ std::string application_words(const HuntSettings& settings) {
 
 std::filesystem::path HuntSettings::folder(const Shard& part) const {
     if (!out.empty()) return out;
-    return part.count == 1 ? "out/hunt" : "out/hunt-" + to_string(part);
+    const std::string name = is_real() ? "out/hunt-real" : "out/hunt";
+    return part.count == 1 ? name : name + "-" + to_string(part);
+}
+
+std::function<std::string(std::uint64_t seed)> hunts_of_one_run(const HuntOptions& options) {
+    return [command = options.command, first = options.seed](std::uint64_t seed) {
+        const std::string option = " --seed " + seed_text(first);
+        return std::string(command).replace(command.find(option), option.size(),
+                                            " --seed " + seed_text(seed) + " --runs 1");
+    };
 }
 
 sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {

@@ -35,10 +35,20 @@ struct HuntSettings {
     bool strict = false;
     bool all_probes = false;
     bool no_shrink = false;
+    std::optional<std::string> on;
+    std::optional<std::string> clients;
+    bool compare = false;
+    static constexpr int kUsualScreen = 24;
+    int screen = kUsualScreen;  // The number of simulated candidates for each real run.
+    /// Replaces hunt_options() if is_real(). The command-line code sets it to real_hunt_options(),
+    /// which belongs to a higher layer.
+    sim::Result<HuntOptions, LoadError> (*real_options)(const HuntSettings&,
+                                                        const CommonOptions&) = nullptr;
     /// Connects to the other MPI processes. The command-line code sets this to join_mpi_ranks().
     /// It is a pointer because only the full `assize` program links MPI.
     std::unique_ptr<Ranks> (*join_ranks)() = nullptr;
 
+    bool is_real() const { return on || clients || compare; }
     /// Returns the folder for the results. This is `out` if it is set, and otherwise a folder for
     /// the shard below out/.
     std::filesystem::path folder(const Shard& part) const;
@@ -46,6 +56,9 @@ struct HuntSettings {
 
 /// Returns " -- COMMAND ARG..." with shell quoting, or an empty string if there is no command.
 std::string application_words(const HuntSettings& settings);
+
+/// Returns a function for PlanSource::reproduce, whose commands are hunts with a single run.
+std::function<std::string(std::uint64_t seed)> hunts_of_one_run(const HuntOptions& options);
 
 /// Sets `seed`, `shard`, `limits` and `workers`. Returns an error for an invalid option.
 std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options);

@@ -203,8 +203,8 @@ class Confirm(WithStandIn):
 
     def test_a_release_that_is_too_old_is_an_error_of_the_command_line(self):
         libs = self.folder / "kafka/libs"
-        (libs / "kafka_2.13-4.4.0.jar").rename(libs / "kafka_2.13-4.0.0.jar")
-        for on in "kafka:3.8.0", "kafka:4.0.0", self.on:
+        (libs / "kafka_2.13-4.4.0.jar").rename(libs / "kafka_2.13-3.4.1.jar")
+        for on in "kafka:3.4.0", self.on:
             self.assertIn("does not have the versions of requests",
                           self.call(PROGRAM, "run", self.plan(""), "--on", on, code=USAGE).stderr)
 

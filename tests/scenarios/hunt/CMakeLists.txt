@@ -6,6 +6,7 @@ assize_test(
   ../run/plans.cpp
   hunt_test.cpp
   internal_error_test.cpp
+  real_hunt_test.cpp
   regressions_test.cpp
   probes_test.cpp
   races_test.cpp

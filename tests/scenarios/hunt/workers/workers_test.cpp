@@ -145,6 +145,28 @@ TEST(Workers, stop_an_endless_loop_at_the_limit) {
     EXPECT_EQ(outcomes.at(3).ending, Ending::kNoVerdict);
 }
 
+TEST(Workers, give_real_processes_more_time_and_remove_their_files) {
+    set_runner_for_kafka([](const Plan&, RunOptions) {
+        poll(nullptr, 0, 1500);
+        RunResult result;
+        result.errors.push_back({std::getenv("TMPDIR")});
+        return result;
+    });
+    std::string folder;
+    {
+        Workers workers({.wall_seconds = 1}, [](std::uint64_t) {
+            return Plan{.scenario = "real", .on = "kafka:4.4.0"};
+        });
+        workers.give(1);
+        const Outcome outcome = workers.take()->outcome;
+        EXPECT_EQ(outcome.ending, Ending::kNoVerdict);
+        folder = outcome.why;
+        EXPECT_EQ(access(folder.c_str(), F_OK), 0) << folder;
+    }
+    EXPECT_NE(access(folder.c_str(), F_OK), 0);
+    set_runner_for_kafka(nullptr);
+}
+
 TEST(Workers, stop_a_run_that_exceeds_its_limit_of_events) {
     Workers workers({.limits = {.max_events = 1000}}, [](std::uint64_t) { return small_plan(); });
     workers.give(1);

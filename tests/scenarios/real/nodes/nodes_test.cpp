@@ -139,7 +139,7 @@ TEST_F(NodesWithFakeJava, an_error_names_the_part_that_is_missing) {
     const KafkaChoice version{.version = "4.4.0"};
     EXPECT_TRUE(mentions(error_of({.folder = root_ / "none"}), "no kafka_2.13-VERSION.jar"));
     EXPECT_TRUE(mentions(error_of(version, ClusterConfig::with_zookeeper(1, 1)), "kafka:3.9.2"));
-    EXPECT_TRUE(mentions(error_of({.version = "4.0.0"}), "KRaft 4.1 or later"));
+    EXPECT_TRUE(mentions(error_of({.version = "3.4.1"}), "3.5 or later"));
     EXPECT_TRUE(mentions(error_of(version), "Maven is missing"));
     EXPECT_TRUE(mentions(error_of(version), "--on kafka:FOLDER"));
     add_program("mvn", "#!/bin/sh\necho Unknown host; exit 1\n");

@@ -1,0 +1,90 @@
+#include "scenarios/batch/differences.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <memory>
+
+#include "model/facts/trial.h"
+
+namespace assize::scenarios {
+namespace {
+
+class ClientErrorRecorder final : public sim::TraceSubscriber, private sim::FieldReader {
+public:
+    ClientErrorRecorder(sim::Trace& trace, Symptoms& symptoms)
+        : trace_(trace), symptoms_(symptoms) {
+        trace_.subscribe(*this);
+    }
+    ~ClientErrorRecorder() override { trace_.unsubscribe(*this); }
+
+    void on_event(const sim::Event& event) override {
+        const auto* phase = event.as<model::PhaseBegan>();
+        if (phase && phase->phase == model::Phase::kFaults) is_warm_ = true;
+        kind_ = event.kind.name;
+        if (is_warm_ && std::ranges::count(kEventsWithClientErrors, kind_) > 0)
+            event.kind.read_fields(event.fact, *this);
+    }
+
+private:
+    void text(std::string_view field, std::string_view value) override {
+        if (field == "error" && !value.empty())
+            symptoms_.insert(fmt::format("{} in {}", value, kind_));
+    }
+    void number(std::string_view, std::int64_t) override {}
+    void flag(std::string_view, bool) override {}
+    void numbers(std::string_view, const std::vector<std::int64_t>&) override {}
+    void nothing(std::string_view) override {}
+
+    sim::Trace& trace_;
+    Symptoms& symptoms_;
+    std::string_view kind_;
+    bool is_warm_ = false;
+};
+
+Failure failure_for_symptom(std::string symptom, bool is_of_real) {
+    const std::string what =
+        (symptom.find(' ') == symptom.npos ? "a violation of " : "the error ") + symptom;
+    const std::string model = fmt::format("{} simulated runs", kSeedsOfComparison);
+    std::ranges::replace(symptom, ' ', '-');
+    return {.property = kDifferenceProperty,
+            .signature = fmt::format("only-{}-{}", is_of_real ? "real" : "model", symptom),
+            .summary = is_of_real
+                           ? fmt::format("two real runs had {}, but none of {} did", what, model)
+                           : fmt::format("all {} had {}, but two real runs did not", model, what)};
+}
+
+}  // namespace
+
+RunResult run_for_symptoms(const Plan& plan, RunOptions options, Symptoms& symptoms) {
+    options.observers.push_back(
+        [&](sim::Trace& trace) { return std::make_unique<ClientErrorRecorder>(trace, symptoms); });
+    RunResult result = run(plan, options);
+    for (const checkers::PropertyVerdict& each : result.verdict.properties) {
+        if (each.has_violation()) symptoms.insert(each.name);
+    }
+    return result;
+}
+
+std::optional<std::vector<Failure>> differences_from_model(const Symptoms& real,
+                                                           const RunAgain& run_again) {
+    const std::optional<Symptoms> first = run_again(false, 0);
+    if (!first) return std::nullopt;
+    std::vector<std::string> disputed;
+    std::ranges::set_symmetric_difference(real, *first, std::back_inserter(disputed));
+    // The expensive real run comes last, because the simulated runs usually settle the dispute.
+    for (std::uint64_t offset = 1; offset <= kSeedsOfComparison && !disputed.empty(); ++offset) {
+        const bool is_real = offset == kSeedsOfComparison;
+        const std::optional<Symptoms> other = run_again(is_real, offset);
+        if (!other) return std::nullopt;
+        std::erase_if(disputed, [&](const std::string& each) {
+            return other->contains(each) != (is_real ? real : *first).contains(each);
+        });
+    }
+    std::vector<Failure> failures;
+    for (const std::string& each : disputed)
+        failures.push_back(failure_for_symptom(each, real.contains(each)));
+    return failures;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,87 @@
+#include "scenarios/tools/real_hunt/screening.h"
+
+#include <algorithm>
+#include <map>
+
+#include "model/metadata/features.h"
+#include "scenarios/plan/kafka_release.h"
+#include "scenarios/real/refusals.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// Ignores the triggers of the faults, because those can be replaced.
+std::vector<FileError> refusals_at_any_time(Plan plan) {
+    for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
+    return real::refusals_of_real_parts(plan, "", Clock::kVirtual);
+}
+
+/// Estimates the CPU time of a real run in milliseconds, from the simulated run of its plan.
+std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
+    std::int64_t jvms = plan.on ? std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers : 0;
+    if (plan.clients) {
+        jvms += std::ssize(plan.producers) + std::ssize(plan.consumers);
+        for (const PipelinePlan& each : plan.pipelines) jvms += each.workers;
+    }
+    const auto restarts = std::ranges::count_if(plan.faults, [](const FaultPlan& fault) {
+        const std::string_view kind = name_of(fault.action);
+        return kind == "crash" || kind == "power_loss" || kind == "shut_down" || kind == "wipe";
+    });
+    const std::int64_t seconds = outcome.stats.virtual_time / sim::Duration::seconds(1);
+    return 2500 * (jvms + restarts) + 15 * outcome.stats.records_acked + 30 * jvms * seconds + 1;
+}
+
+}  // namespace
+
+std::string fit_to(const RealParts& parts, Plan& plan) {
+    plan.on = parts.on;
+    plan.clients = parts.clients;
+    if (plan.on) {
+        std::erase_if(plan.faults, [&](const FaultPlan& fault) {
+            if (!fault.drawn) return false;
+            Plan alone;
+            alone.on = plan.on;
+            alone.faults = {fault};
+            return !refusals_at_any_time(alone).empty();
+        });
+    }
+    if (plan.on && !is_release_at_least(parts.nodes_version, 4, 1)) {
+        const auto roll_by_time = [](TopicPlan& topic) {
+            if (topic.config.erase("internal.segment.bytes") > 0)
+                topic.config.emplace("segment.ms", "500");
+        };
+        std::ranges::for_each(plan.topics, roll_by_time);
+        for (FaultPlan& fault : plan.faults) {
+            if (auto* create = std::get_if<fault::CreateTopic>(&fault.action))
+                roll_by_time(create->topic);
+        }
+    }
+    if (real::needs_old_transactions(plan, parts.nodes_version))
+        plan.cluster.features.emplace(model::metadata::kTransactionVersion, std::int16_t{1});
+    if (const auto refusals = refusals_at_any_time(plan); !refusals.empty())
+        return refusals.front().message;
+    return real::refusal_of_releases(plan, parts.nodes_version, parts.clients_version);
+}
+
+std::size_t most_promising(const std::vector<Plan>& plans, const std::vector<Outcome>& outcomes) {
+    constexpr std::int64_t kWorthOfState = 1'000'000;
+    std::map<std::string, std::int64_t> reached_by;
+    for (const Outcome& outcome : outcomes) {
+        for (const std::string& probe : outcome.probes) ++reached_by[probe];
+    }
+    std::vector<std::pair<bool, std::int64_t>> scores;
+    for (std::size_t i = 0; i < plans.size(); ++i) {
+        const Outcome& outcome = outcomes[i];
+        std::int64_t worth = outcome.has_verdict() ? kWorthOfState : 0;
+        for (const std::string& probe : outcome.probes) worth += kWorthOfState / reached_by[probe];
+        // Such a run proves less, because its checks are incomplete or a known cause hides others.
+        if (outcome.has_unscoped_caveat || outcome.ending == Outcome::Ending::kUndecided)
+            worth /= 4;
+        // A plan that already fails on the model comes before all others.
+        scores.emplace_back(outcome.ending == Outcome::Ending::kViolated,
+                            worth * 1000 / cost_of_real_run(plans[i], outcome));
+    }
+    return static_cast<std::size_t>(std::ranges::max_element(scores) - scores.begin());
+}
+
+}  // namespace assize::scenarios

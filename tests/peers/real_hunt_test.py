@@ -1,0 +1,57 @@
+"""Hunts on a real Kafka node. The first argument is the program."""
+
+import json
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+# The only replica loses the records that it has not synced. Kafka allows that, but --strict does not.
+SCENARIO = """
+[cluster]
+brokers = 1
+roles = "combined"
+timeouts = "short"
+[cluster.disk]
+nothing_survives = 100
+[[topic]]
+name = "orders"
+replication_factor = 1
+[[producer]]
+topic = "orders"
+rate = 10
+[phases]
+warm_up = "2s"
+faults = "2s"
+[[fault]]
+at = "0s"
+power_loss = "broker-1"
+for = "500ms"
+"""
+
+
+class RealHuntTest(unittest.TestCase):
+    def hunt(self, *arguments) -> dict:
+        done = subprocess.run([PROGRAM, "--json", *arguments, "-j1", "--no-shrink", "--out",
+                               tempfile.mkdtemp(dir=self.folder)],
+                              capture_output=True, text=True, check=False, cwd=self.folder)
+        self.assertEqual(done.returncode, 1, done.stderr)
+        return json.loads(done.stdout)
+
+    def test_a_failure_is_kept_with_its_release_and_its_command_repeats_it(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        (self.folder / "small.toml").write_text(SCENARIO)
+        found = self.hunt("hunt", "small.toml", "--on", "kafka:3.9.2", "--strict", "--compare",
+                          "--screen", "2", "--seed", "1", "--runs", "1")
+        kind = found["kinds"][0]
+        self.assertIn("On the model, this plan violates", kind["hint"])
+        self.assertIn('on = "kafka:3.9.2"', Path(kind["plan"]).read_text())
+        again = self.hunt(*shlex.split(kind["reproduce"])[1:])
+        self.assertEqual(again["trace_hash"], found["trace_hash"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -9,7 +9,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-# The only replica loses the records that it has not synced. Kafka allows that, but --strict does not.
+# The only replica loses the records that it has not synced. Only --strict rejects that.
 SCENARIO = """
 [cluster]
 brokers = 1

@@ -19,6 +19,12 @@
 namespace assize::scenarios {
 namespace {
 
+Plan twin_with_bug(const Plan& plan, const RealParts& parts) {
+    Plan twin = simulated_twin_of(plan, parts.nodes_version);
+    if (parts.bug) twin.cluster.bug = parts.bug;
+    return twin;
+}
+
 /// Gives each seed of the hunt the best of several plans from the ordinary source.
 struct ScreenedSource {
     PlanSource source;
@@ -48,9 +54,7 @@ struct ScreenedSource {
     Plan plan(std::uint64_t seed) const {
         std::string refusal;
         const std::vector<Plan> plans = candidates(seed, refusal);
-        const auto twin = [&](std::uint64_t i) {
-            return simulated_twin_of(plans[i], parts.nodes_version);
-        };
+        const auto twin = [&](std::uint64_t i) { return twin_with_bug(plans[i], parts); };
         // The model runs in another process, because it may crash.
         std::vector<Outcome> outcomes(plans.size());
         run_plans(plans.size(), twin, {.limits = limits},
@@ -102,7 +106,7 @@ std::string opinion_of_model(const Plan& twin, const Failure& failure) {
 /// Shrinks the plan on the model, if the model violates the same guarantee. A bisection with real
 /// runs then finds a late step of that search which still has the real failure.
 Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOptions& real,
-                       const std::string& version) {
+                       const RealParts& parts) {
     std::vector<Plan> steps;
     ShrinkOptions on_model = real;
     on_model.limits = with_all_violations();
@@ -115,10 +119,11 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
         Plan& step = steps.emplace_back(so_far.plan);
         step.on = plan.on;
         step.clients = plan.clients;
+        step.cluster.bug = plan.cluster.bug;
         step.cluster.features = plan.cluster.features;
     };
     if (checkers::find_property(failure.property))
-        shrink(simulated_twin_of(plan, version), failure, on_model);
+        shrink(twin_with_bug(plan, parts), failure, on_model);
     Shrunk best{.plan = plan, .failure = failure};
     for (std::size_t low = 0, high = steps.size(); low < high && !real.interrupted();) {
         const std::size_t middle = (low + high) / 2;
@@ -138,7 +143,7 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
 }
 
 Shrunk shrink_real_plan(const Plan& plan, const Failure& failure, ShrinkOptions options,
-                        const std::string& version) {
+                        const RealParts& parts) {
     const Stopwatch stopwatch;
     const auto seconds_left = [&, all = options.wall_seconds] {
         return all - static_cast<int>(stopwatch.elapsed_ns() / 1'000'000'000);
@@ -147,7 +152,7 @@ Shrunk shrink_real_plan(const Plan& plan, const Failure& failure, ShrinkOptions 
         return seconds_left() <= 0 || (given && given());
     };
     options.limits.compares = failure.property == kDifferenceProperty;
-    const Shrunk start = shrink_on_model(plan, failure, options, version);
+    const Shrunk start = shrink_on_model(plan, failure, options, parts);
     options.wall_seconds = seconds_left();
     Shrunk shrunk = shrink(start.plan, start.failure, options);
     shrunk.tries += start.tries;
@@ -166,8 +171,9 @@ sim::Result<RealParts, LoadError> find_real_parts(const HuntSettings& settings, 
     if (parts.clients == "model") parts.clients.reset();
     if (!parts.on && !parts.clients)
         return sim::Failure(bad_usage("expected --on kafka:VERSION or --clients java:VERSION"));
-    if (parts.on && (settings.all_probes || !settings.bug.empty()))
-        return sim::Failure(bad_usage("--all-probes and --bug are only for simulated nodes"));
+    if (parts.on && settings.all_probes)
+        return sim::Failure(bad_usage("--all-probes is only for simulated nodes"));
+    if (parts.on && !settings.bug.empty()) parts.bug = first.cluster.bug;
     if (parts.on) parts.nodes_version = TRY(find_kafka(*parts.on, {}, common)).version;
     if (parts.clients)
         parts.clients_version = TRY(find_kafka(*parts.clients, {}, common, true)).version;
@@ -222,9 +228,9 @@ sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settin
         return opinion_of_model(simulated_twin_of(plan, version), failure);
     };
     if (options.shrink) {
-        options.shrink = [version](const Plan& plan, const Failure& failure,
-                                   const ShrinkOptions& how) {
-            return shrink_real_plan(plan, failure, how, version);
+        options.shrink = [parts](const Plan& plan, const Failure& failure,
+                                 const ShrinkOptions& how) {
+            return shrink_real_plan(plan, failure, how, parts);
         };
     }
     // A failure in the corpus says nothing about another release.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "checkers/core/property_table.h"
 #include "model/metadata/features.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/refusals.h"
@@ -37,6 +38,7 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
     plan.on = parts.on;
     plan.clients = parts.clients;
     if (plan.on) {
+        if (parts.bug) plan.cluster.bug.reset();
         std::erase_if(plan.faults, [&](const FaultPlan& fault) {
             if (!fault.drawn) return false;
             Plan alone;
@@ -77,9 +79,14 @@ std::size_t most_promising(const std::vector<Plan>& plans, const std::vector<Out
         // Such a run proves less, because its checks are incomplete or a known cause hides others.
         if (outcome.has_unscoped_caveat || outcome.ending == Outcome::Ending::kUndecided)
             worth /= 4;
-        // A plan that already fails on the model comes before all others.
-        scores.emplace_back(outcome.ending == Outcome::Ending::kViolated,
-                            worth * 1000 / cost_of_real_run(plans[i], outcome));
+        // A plan that already fails on the model comes first, if a real run could show that.
+        const auto is_visible = [&](const Failure& failure) {
+            const checkers::PropertyRow* row = checkers::find_property(failure.property);
+            return !plans[i].on || !row || !checkers::needs_nodes(row->property);
+        };
+        scores.emplace_back(
+            outcome.has_verdict() && std::ranges::any_of(outcome.failures, is_visible),
+            worth * 1000 / cost_of_real_run(plans[i], outcome));
     }
     return static_cast<std::size_t>(std::ranges::max_element(scores) - scores.begin());
 }

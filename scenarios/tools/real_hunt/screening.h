@@ -20,6 +20,9 @@ struct RealParts {
     std::optional<std::string> clients = std::nullopt;
     std::string nodes_version = {};  // For example "4.4.0". Empty if the nodes are simulated.
     std::string clients_version = {};
+    /// A bug that the real nodes are thought to have. It is planted only in the model's runs that
+    /// choose and shrink the plans.
+    std::optional<model::PlantedBug> bug = std::nullopt;
 };
 
 /// Makes the plan run on `parts`. Removes the random faults that these do not support, and replaces

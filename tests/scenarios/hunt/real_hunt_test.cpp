@@ -66,6 +66,9 @@ TEST(MostPromising, prefers_a_failure_then_rare_states_then_low_cost) {
     outcomes[2].probes = {"a", "rare"};
     EXPECT_EQ(most_promising(plans, outcomes), 2U);
     outcomes[0].ending = Outcome::Ending::kViolated;
+    outcomes[0].failures = {{"replication.leader-completeness", "x"}};
+    EXPECT_EQ(most_promising(plans, outcomes), 2U) << "real nodes do not show this violation";
+    outcomes[0].failures = {{"durability.acked-survives", "x"}};
     EXPECT_EQ(most_promising(plans, outcomes), 0U);
 }
 

@@ -58,6 +58,13 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
                 roll_by_time(create->topic);
         }
     }
+    // These levels are the only ones that the release has. Without them, a kept plan shows whether
+    // the features of a newer release prevent its failure.
+    if (plan.on && !is_release_at_least(parts.nodes_version, 4, 0)) {
+        std::erase_if(plan.cluster.features, [](const auto& each) {
+            return each.second <= (each.first == model::metadata::kTransactionVersion ? 1 : 0);
+        });
+    }
     if (real::needs_old_transactions(plan, parts.nodes_version))
         plan.cluster.features.emplace(model::metadata::kTransactionVersion, std::int16_t{1});
     if (const auto refusals = refusals_at_any_time(plan); !refusals.empty())

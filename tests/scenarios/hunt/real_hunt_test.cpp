@@ -44,6 +44,7 @@ TEST(FitToRealParts, follows_the_release) {
     EXPECT_FALSE(fits("3.9.2", group));
 
     Plan pipeline = plan_with_pipeline();
+    pipeline.cluster.features["transaction.version"] = 1;
     EXPECT_EQ(fit_to(nodes_of_release("3.9.2"), pipeline), "");
     EXPECT_TRUE(pipeline.cluster.features.empty()) << "a newer release may use its own features";
     EXPECT_EQ(simulated_twin_of(pipeline, "3.9.2").cluster.features.at("transaction.version"), 0);

@@ -54,7 +54,7 @@ sim::Result<ClientRecipe<Config>, std::string> Workloads::recipe_of(
     const model::ClusterConfig& cluster = world_.plan().cluster;
     auto config = world_.logins().config_of<Config>(user, settings);
     if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
-    config->release = cluster.release();
+    config->release = world_.cluster().release();
     if constexpr (requires { config->interceptor; })
         config->interceptor = world_.external_clients();
     if constexpr (requires { config->bug; }) config->bug = cluster.bug;

@@ -32,7 +32,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kProducerIdExpired, &kProducerSnapshotKeepsOneBatch, &kProducerStateDeleted, &kQuorumStaysDown,
     &kReassignmentDropsIsr, &kReassignmentRecreatesDeletedLog, &kRebootstrapDisabled,
     &kRebootstrapReachesStaleLeader, &kRebootstrapWaitsForTrigger,
-    &kRegistrationBlockedByOwnSession, &kRemovedReplicaKeepsLog,
+    &kRegistrationBlockedByOwnSession, &kRemovedReplicaKeepsLog, &kRemovedReplicaStaysEligible,
     &kRepeatedMarkerForgottenProducer, &kReplacedCoordinatorAnswers,
     &kReplacedCoordinatorVerifiesWrite,
     &kResetToLatest, &kRestartUnnoticed, &kSessionTimeoutOutOfRange,

@@ -27,7 +27,7 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
     kReassignmentRecreatesDeletedLog, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession, kRepeatedMarkerForgottenProducer,
-    kRemovedReplicaKeepsLog, kReplacedCoordinatorAnswers, kReplacedCoordinatorVerifiesWrite,
+    kRemovedReplicaKeepsLog, kRemovedReplicaStaysEligible, kReplacedCoordinatorAnswers, kReplacedCoordinatorVerifiesWrite,
     kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,
     kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
     kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound,

@@ -131,6 +131,12 @@ Decision<OptionalChange> reassign(const ClusterView& view, const PartitionRef& p
     BrokerIds adding = metadata::without(target, now.replicas);
     std::ranges::sort(removing);
     std::ranges::sort(adding);
+    // Kafka throws if it tries to elect a member of the ELR that is not a replica yet.
+    // Source: ReplicationControlManager.LeaderAcceptor; PartitionRegistration.directory.
+    for (const BrokerId broker : adding) {
+        if (now.isr.empty() && metadata::contains(now.elr, broker) && view.image.is_active(broker))
+            return refuse(ErrorCode::kUnknownServerError, "The replica is not assigned.");
+    }
     PartitionChangeBuilder builder = builder_for(view, partition);
     builder.election = Election::kOnline;
     builder.replicas = metadata::joined(target, removing);

@@ -101,6 +101,9 @@ std::size_t PartitionChangeBuilder::effective_min_isr() const {
     return std::min(static_cast<std::size_t>(min_isr_), replicas.size());
 }
 
+// As in Kafka, a broker stays in the ELR, or enters it, even if it is no longer a replica.
+// Source: PartitionChangeBuilder.maybePopulateTargetElr; docs/kafka/removed-replica-stays-eligible.md.
+// Departs: Kafka limits the minimum by the number of replicas of partition 0 before the change.
 void PartitionChangeBuilder::settle_elr() {
     if (!has_elr(view_) || isr.size() >= effective_min_isr()) {
         elr_.clear();
@@ -111,7 +114,7 @@ void PartitionChangeBuilder::settle_elr() {
     elr_.clear();
     for (BrokerId broker : candidates) {
         if (contains(isr, broker) || contains(unclean_shutdown, broker)) continue;
-        if (contains(replicas, broker)) elr_.push_back(broker);
+        elr_.push_back(broker);
     }
     std::sort(elr_.begin(), elr_.end());
 }

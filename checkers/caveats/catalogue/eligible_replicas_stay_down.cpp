@@ -15,6 +15,10 @@ void observe_eligible_replicas_stay_down(Observation& seen) {
         const LossOracle::PartitionState* state = seen.losses().in_force(partition);
         const auto runs = [&](std::int32_t broker) { return seen.run().is_running(broker); };
         if (!state || std::ranges::any_of(state->eligible(), runs)) continue;
+        // The ELR has only brokers that are not replicas, and the last leader could be elected.
+        if (state->eligible().empty() && !state->elr.empty() &&
+            std::ranges::any_of(state->last_known_elr, runs))
+            continue;
         std::vector<std::string> names;
         for (const std::int32_t broker : state->eligible())
             names.push_back(seen.setup().node_name(broker));

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checkers/caveats/trackers/forgotten_records.h"
+#include "checkers/caveats/trackers/removed_elr_members.h"
 #include "checkers/caveats/trackers/stale_min_isr.h"
 #include "checkers/caveats/trackers/undetected_divergences.h"
 #include "checkers/invariants/white_box.h"
@@ -16,6 +17,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     explicit WhiteBoxTrackers(WhiteBox& box)
         : checked(box),
           stale_min_isr(box.history().partitions, box.losses()),
+          removed_elr_members(box.history().partitions, box.losses()),
           divergences(box),
           forgotten_records(box.transactions()) {
         box.set_trackers(*this);
@@ -23,16 +25,22 @@ struct WhiteBoxTrackers final : CauseTrackers {
 
     void add_before_logs(Router& router) override {
         router.add(stale_min_isr);
+        router.add(removed_elr_members);
         router.add<&UndetectedDivergences::on_log>(divergences);
     }
     void add_after_logs(Router& router) override {
         router.add<&UndetectedDivergences::on_transaction>(divergences);
         router.add(forgotten_records);
     }
-    void on_in_force(const PartitionShadow& partition) override { stale_min_isr.update(partition); }
+    void on_in_force(const PartitionShadow& partition) override {
+        stale_min_isr.update(partition);
+        removed_elr_members.update(partition);
+    }
     std::optional<Shortfall> shortfall_of(const PartitionShadow& partition,
                                           std::optional<std::int32_t> leader,
                                           const std::set<std::int32_t>& isr) const override {
+        if (leader && removed_elr_members.removed_at(partition, *leader))
+            return Shortfall{Loss::Cause::kRemovedFromReplicas, 0};
         const auto from = leader ? stale_min_isr.may_lack_from(partition, *leader) : std::nullopt;
         if (from) return Shortfall{Loss::Cause::kStaleMinIsr, *from};
         if (!checked.zookeeper()) return std::nullopt;
@@ -60,6 +68,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
 
     const WhiteBox& checked;
     StaleMinIsr stale_min_isr;
+    RemovedElrMembers removed_elr_members;
     UndetectedDivergences divergences;
     ForgottenRecords forgotten_records;
 };

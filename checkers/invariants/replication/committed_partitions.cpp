@@ -73,7 +73,14 @@ void CommittedPartitions::check_sets(const PartitionChanged& now, sim::EventId a
             {at});
     };
     check(includes(now.replicas, now.isr), "an ISR among the replicas");
-    check(includes(now.replicas, now.elr), "an ELR among the replicas");
+    // Kafka leaves a removed replica in the ELR (docs/kafka/removed-replica-stays-eligible.md).
+    const PartitionChanged* old = before(now);
+    const auto may_be_listed = [&](std::int32_t broker) {
+        return contains(now.replicas, broker) ||
+               (old && (contains(old->isr, broker) || contains(old->elr, broker)));
+    };
+    check(std::ranges::all_of(now.elr, may_be_listed),
+          "an ELR among the replicas, the previous ISR and the previous ELR");
     check(are_apart(now.isr, now.elr), "no broker in both ISR and ELR");
     check(static_cast<std::int32_t>(now.isr.size()) < now.min_isr || now.elr.empty(),
           "no ELR when enough are in sync");

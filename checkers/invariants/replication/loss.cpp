@@ -59,6 +59,8 @@ std::string Loss::cause_in_words() const {
             return elected + "; it had joined the ISR by a request from before it lost its records";
         case Cause::kIsrDropped:
             return elected + " after a cancelled reassignment had deleted the logs of the ISR";
+        case Cause::kRemovedFromReplicas:
+            return elected + " from the ELR, although a reassignment had removed its replica";
         case Cause::kMetadataLost:
             return fmt::format("the controllers had lost committed metadata of {}", partition);
     }

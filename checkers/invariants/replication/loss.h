@@ -68,6 +68,8 @@ struct Loss {
         /// A change to a reassignment deleted the logs of all ISR members. This happens only with
         /// ZooKeeper.
         kIsrDropped,
+        /// The new leader stayed in the ELR while a reassignment removed it, and so deleted its log.
+        kRemovedFromReplicas,
     };
     std::string partition;   // For example, "orders-0".
     std::int64_t begin = 0;  // The first missing offset.

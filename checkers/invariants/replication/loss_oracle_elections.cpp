@@ -11,7 +11,9 @@ namespace assize::checkers {
 
 LossOracle::Brokers LossOracle::PartitionState::eligible() const {
     Brokers both = isr;
-    both.insert(elr.begin(), elr.end());
+    // Kafka's ELR can list a broker that is no longer a replica. That broker has deleted its log.
+    for (const std::int32_t broker : elr)
+        if (replicas.contains(broker)) both.insert(broker);
     return both;
 }
 

@@ -188,6 +188,20 @@ TEST(ElrTest, an_unclean_election_leaves_no_other_replica_eligible) {
     EXPECT_EQ(story.come(1), "replicas 1,2,3 isr 1 leader 1 epochs 4/5 recovering");
 }
 
+// Source: docs/kafka/removed-replica-stays-eligible.md.
+TEST(ElrTest, a_removed_replica_stays_eligible_and_blocks_the_last_known_leader) {
+    EventsOfPartition story(2, true);
+    story.add_broker(4);
+    story.leave(2);
+    story.leave(3);
+    story.come_after_data_loss(3);
+    story.reassign({4, 2, 3, 1}, {4}, {1});
+    EXPECT_TRUE(story.join(4).starts_with("replicas 4,2,3 isr 4 elr 1 leader 4 "));
+    story.leave(4);
+    story.come_after_data_loss(4);
+    EXPECT_TRUE(story.come(4).starts_with("replicas 4,2,3 isr  elr 1 last 4 leader none"));
+}
+
 // Semantics 2.13.
 TEST(ReassignmentTest, a_reassignment_completes_when_all_new_replicas_are_in_sync) {
     EventsOfPartition story;

@@ -1,0 +1,31 @@
+#include "checkers/caveats/trackers/removed_elr_members.h"
+
+namespace assize::checkers {
+
+// The change that adds a broker to the ISR can also elect it, so update() would be too late.
+void RemovedElrMembers::on_event(const Events& event) {
+    with_partition<model::IsrChangeProposed>(shadows_, event, [&](const auto& fact, const auto& log) {
+        const LossOracle::PartitionState* state = losses_.in_force(log);
+        if (fact.joining && state && state->replicas.contains(fact.joining->value()))
+            removed_.erase({log.number, fact.joining->value()});
+    });
+}
+
+void RemovedElrMembers::update(const PartitionShadow& partition) {
+    const LossOracle::PartitionState& state = *losses_.in_force(partition);
+    std::erase_if(removed_, [&](const auto& each) {
+        return each.first.first == partition.number && !state.elr.contains(each.first.second);
+    });
+    for (const std::int32_t broker : state.elr) {
+        if (!state.replicas.contains(broker))
+            removed_.try_emplace({partition.number, broker}, state.decided_at);
+    }
+}
+
+std::optional<sim::EventId> RemovedElrMembers::removed_at(const PartitionShadow& partition,
+                                                          std::int32_t broker) const {
+    const auto found = removed_.find({partition.number, broker});
+    return found == removed_.end() ? std::nullopt : std::optional(found->second);
+}
+
+}  // namespace assize::checkers

@@ -26,6 +26,7 @@ constexpr auto kCatalogue = std::to_array<const Caveat*>({
     &kLateMarkerEndsNextTransaction,
     &kLateOffsetCommit, &kLateWriteJoinsNextTransaction, &kLeadershipReturnsInFlight,
     &kLogInTwoDirectories, &kLogStartInsideBatch, &kLogStartMovesBack, &kMarkerCompactedBeforeCopy,
+    &kMarkerSkippedWithoutLeader,
     &kMarkersSkippedAtFailover, &kMoreThanFiveBatches, &kOffsetFetchBelowHighWatermark,
     &kOffsetOfDeletedTopic, &kOffsetsRemoved, &kOpenTransactionStartDeleted,
     &kPipelineRecordsDeleted, &kPositionSetByApplication, &kProcessingExceedsPollInterval,

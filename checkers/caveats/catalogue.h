@@ -20,7 +20,7 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kLateAttemptAfterLostWrite, kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat,
     kLateMarkerEndsNextTransaction, kLateOffsetCommit, kLateWriteJoinsNextTransaction,
     kLeadershipReturnsInFlight, kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack,
-    kMarkerCompactedBeforeCopy, kMarkersSkippedAtFailover, kMoreThanFiveBatches,
+    kMarkerCompactedBeforeCopy, kMarkerSkippedWithoutLeader, kMarkersSkippedAtFailover, kMoreThanFiveBatches,
     kOffsetFetchBelowHighWatermark, kOffsetOfDeletedTopic, kOffsetsRemoved,
     kOpenTransactionStartDeleted, kPipelineRecordsDeleted, kPositionSetByApplication,
     kProcessingExceedsPollInterval, kProducerIdExpired, kProducerSnapshotKeepsOneBatch,

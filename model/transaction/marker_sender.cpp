@@ -85,7 +85,10 @@ void MarkerSender::send(const CoordinatorShard& coordinator, const TransactionMa
     std::set<TopicPartition> leaderless;
     for (const TopicPartition& each : markers.partitions) {
         const Destination destination = destination_of(image, each);
-        if (!destination.exists) {
+        // Kafka 4.4 takes a partition without a leader for deleted (KAFKA-20734).
+        // Source: KRaftMetadataCache.getPartitionLeaderEndpoint.
+        if (!destination.exists ||
+            (!destination.leader && options_.release == config::Release::k4_4)) {
             deleted.insert(each);
         } else if (destination.leader && options_.address_of(*destination.leader)) {
             by_leader[destination.leader->id].insert(each);

@@ -1,25 +1,19 @@
 #include <fmt/format.h>
 
 #include "checkers/caveats/catalogue.h"
-#include "checkers/caveats/matching/stalls.h"
 #include "checkers/caveats/matching/transactions.h"
 
 namespace assize::checkers {
 
 namespace {
 
-/// Adds the consequences of each marker that a coordinator skipped. The transaction stays open in
-/// the partition, or gets the outcome of the producer's next transaction in that partition.
 void observe_markers_skipped_at_failover(Observation& seen) {
-    for (const UncachedPartitions::Marker& each : seen.trackers().uncached_partitions.markers()) {
-        const Cause cause{
-            each.due, fmt::format("the coordinator for the producer with transactional.id {} did "
-                                  "not know about {} yet, and treated that partition as deleted",
-                                  each.transactional_id, each.partition)};
-        seen.add(kTransactionInvariants,
-                 {.partition = each.partition, .transactional_id = each.transactional_id}, cause);
-        add_broken_transactions(seen, each.transactional_id, each.decided, each.decided, cause);
-        add_stuck_transaction(seen, each.transactional_id, cause);
+    for (const SkippedMarker& each : seen.trackers().uncached_partitions.markers()) {
+        add_skipped_marker(
+            seen, each,
+            fmt::format("the coordinator for the producer with transactional.id {} did "
+                        "not know about {} yet, and treated that partition as deleted",
+                        each.transactional_id, each.partition));
     }
 }
 

@@ -1,6 +1,9 @@
 #include "checkers/caveats/matching/transactions.h"
 
+#include <utility>
 #include <vector>
+
+#include "checkers/caveats/matching/stalls.h"
 
 namespace assize::checkers {
 
@@ -29,6 +32,14 @@ void add_broken_transactions(Observation& seen, const std::string& transactional
         if (all[i].began > to) break;
     }
     for (const std::uint32_t each : touched) add_broken_transaction(seen, each, cause);
+}
+
+void add_skipped_marker(Observation& seen, const SkippedMarker& marker, std::string why) {
+    const Cause cause{marker.due, std::move(why)};
+    const std::string& id = marker.transactional_id;
+    seen.add(kTransactionInvariants, {.partition = marker.partition, .transactional_id = id}, cause);
+    add_broken_transactions(seen, id, marker.decided, marker.decided, cause);
+    add_stuck_transaction(seen, id, cause);
 }
 
 std::uint32_t transaction_of(const state::Ledger& ledger, const state::WrittenBatch& batch) {

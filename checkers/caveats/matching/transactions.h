@@ -20,6 +20,9 @@ void add_broken_transaction(Observation& seen, std::uint32_t transaction, const 
 /// first transaction that started after the event `to`.
 void add_broken_transactions(Observation& seen, const std::string& transactional_id,
                              sim::EventId from, sim::EventId to, const Cause& cause);
+/// Adds the consequences of a marker that a coordinator skipped. The transaction stays open in the
+/// partition, or gets the outcome of the producer's next transaction in that partition.
+void add_skipped_marker(Observation& seen, const SkippedMarker& marker, std::string why);
 /// Returns the transaction that the records of a batch belong to, or kNoNumber.
 std::uint32_t transaction_of(const state::Ledger& ledger, const state::WrittenBatch& batch);
 

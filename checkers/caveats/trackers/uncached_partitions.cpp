@@ -33,9 +33,9 @@ void UncachedPartitions::on_event(const Events& event) {
     }
 }
 
-std::vector<UncachedPartitions::Marker> UncachedPartitions::markers() const {
-    std::vector<Marker> result = markers_;
-    std::erase_if(result, [&](const Marker& marker) {
+std::vector<SkippedMarker> UncachedPartitions::markers() const {
+    std::vector<SkippedMarker> result = markers_;
+    std::erase_if(result, [&](const SkippedMarker& marker) {
         const auto cached = last_cached_.find(marker.partition);
         return cached == last_cached_.end() || cached->second < marker.due;
     });

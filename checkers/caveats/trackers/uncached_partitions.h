@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/caveats/trackers/skipped_marker.h"
 #include "checkers/core/event_of.h"
 #include "checkers/properties/run_state.h"
 #include "model/facts.h"
@@ -20,21 +21,12 @@ public:
     using Events = EventOf<model::PartitionMetadataCached, model::TransactionStateChanged,
                            model::TransactionCoordinatorLoaded>;
 
-    struct Marker {
-        std::string transactional_id;
-        std::string partition;
-        sim::EventId decided;
-        /// The event after which the marker had to be sent. This is the decision to commit or
-        /// abort, or the event in which a later coordinator loaded that decision.
-        sim::EventId due;
-    };
-
     explicit UncachedPartitions(const RunState& run) : run_(run) {}
 
     void on_event(const Events& event);
     /// Returns the skipped markers. A marker is left out if no broker cached its partition
     /// afterwards. Such a partition really was deleted, so it needs no marker.
-    std::vector<Marker> markers() const;
+    std::vector<SkippedMarker> markers() const;
 
 private:
     struct Decision {
@@ -47,7 +39,7 @@ private:
     std::map<std::string, sim::EventId> last_cached_;  // By partition.
     /// The decisions of incomplete transactions, by transactional id.
     std::map<std::string, Decision> decisions_;
-    std::vector<Marker> markers_;
+    std::vector<SkippedMarker> markers_;
 };
 
 }  // namespace assize::checkers

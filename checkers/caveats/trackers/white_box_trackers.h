@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "checkers/caveats/trackers/forgotten_records.h"
+#include "checkers/caveats/trackers/leaderless_markers.h"
 #include "checkers/caveats/trackers/removed_elr_members.h"
 #include "checkers/caveats/trackers/stale_min_isr.h"
 #include "checkers/caveats/trackers/undetected_divergences.h"
@@ -19,7 +20,8 @@ struct WhiteBoxTrackers final : CauseTrackers {
           stale_min_isr(box.history().partitions, box.losses()),
           removed_elr_members(box.history().partitions, box.losses()),
           divergences(box),
-          forgotten_records(box.transactions()) {
+          forgotten_records(box.transactions()),
+          leaderless_markers(box.transactions()) {
         box.set_trackers(*this);
     }
 
@@ -31,6 +33,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     void add_after_logs(Router& router) override {
         router.add<&UndetectedDivergences::on_transaction>(divergences);
         router.add(forgotten_records);
+        router.add(leaderless_markers);
     }
     void on_in_force(const PartitionShadow& partition) override {
         stale_min_isr.update(partition);
@@ -71,6 +74,7 @@ struct WhiteBoxTrackers final : CauseTrackers {
     RemovedElrMembers removed_elr_members;
     UndetectedDivergences divergences;
     ForgottenRecords forgotten_records;
+    LeaderlessMarkers leaderless_markers;
 };
 
 }  // namespace assize::checkers

@@ -149,6 +149,14 @@ std::int64_t TransactionChecker::committed_end(std::string_view partition) const
     return found == names_.end() ? 0 : committed_ends_[found->second];
 }
 
+bool TransactionChecker::has_committed_marker(std::int64_t producer_id, std::string_view partition,
+                                              sim::EventId since) const {
+    const auto markers = markers_.find(producer_id);
+    if (markers == markers_.end()) return false;
+    const auto found = markers->second.find(partition);
+    return found != markers->second.end() && found->second.committed > since;
+}
+
 void TransactionChecker::on(const ProduceFailed& fact, const sim::Event& event) {
     const auto partition = partition_of(event);
     if (!partition || !fact.first_offset || !fact.leader_epoch) return;

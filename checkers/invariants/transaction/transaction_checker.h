@@ -106,6 +106,10 @@ public:
     /// Returns the highest high watermark that any leader of the partition has reached, or 0 if no
     /// leader has reported a high watermark.
     std::int64_t committed_end(std::string_view partition) const;
+    /// Returns true if a marker of the producer was appended to the partition after the event
+    /// `since`, and was committed.
+    bool has_committed_marker(std::int64_t producer_id, std::string_view partition,
+                              sim::EventId since) const;
 
 private:
     struct Decision {

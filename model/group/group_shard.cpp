@@ -4,6 +4,7 @@
 #include <cctype>
 #include <iterator>
 #include <string_view>
+#include <type_traits>
 
 #include "model/group/modern/change_facts.h"
 #include "model/wire/messages/group_metadata_key.h"
@@ -73,12 +74,18 @@ GroupShard::Outcome<Response> GroupShard::modern_outcome(const std::string& grou
     if (outcome.records.empty()) return outcome;
     const auto known = modern_.groups().find(group);
     auto before = known == modern_.groups().end() ? std::nullopt : std::optional(known->second);
-    outcome.on_appended = [this, group, before = std::move(before), removal](const auto&, Offset,
-                                                                             coordinator::Now now) {
+    // If a join converts the group, the member gets an epoch only if no rebalance is needed.
+    auto assignment = ClassicGroups::Assignment::kStale;
+    if constexpr (std::is_same_v<Response, wire::JoinGroupResponse>) {
+        if (outcome.response.generation_id != kJoinEpoch)
+            assignment = ClassicGroups::Assignment::kCurrent;
+    }
+    outcome.on_appended = [this, group, before = std::move(before), removal, assignment](
+                              const auto&, Offset, coordinator::Now now) {
         const ConsumerGroup* after = modern_.find(group);
         emit_changes({.before = before ? &**before : nullptr, .after = after, .removal = removal},
                      modern_.topics(), *trace_);
-        if (before && !after) classic_.start_downgraded(group, now);
+        if (before && !after) classic_.start_downgraded(group, assignment, now);
         // Members of a classic group that was converted to the new protocol have to rejoin.
         send_replies(classic_.take_effects().replies);
     };
@@ -131,6 +138,13 @@ GroupShard::Outcome<wire::ConsumerGroupHeartbeatResponse> GroupShard::heartbeat(
         with_members = classic->to_value(classic->assignment());
     }
     auto outcome = modern_.heartbeat(request, origin, now, with_members ? &*with_members : nullptr);
+    // Kafka answers the waiting members before it knows whether the conversion succeeds.
+    if (with_members && outcome.records.empty() && request.member_epoch == kJoinEpoch &&
+        check_request(request, origin.version) == ErrorCode::kNone &&
+        modern_.may_upgrade(*with_members)) {
+        classic_.interrupt(request.group_id, now);
+        send_replies(classic_.take_effects().replies);
+    }
     if (classic && !with_members && !outcome.records.empty()) {
         // An empty classic group is deleted, except its offsets.
         outcome.records.insert(

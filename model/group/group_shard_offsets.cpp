@@ -43,6 +43,23 @@ std::int64_t wrapping_sum(std::int64_t a, std::int64_t b) {
     return static_cast<std::int64_t>(static_cast<std::uint64_t>(a) + static_cast<std::uint64_t>(b));
 }
 
+bool has_too_much_metadata(const wire::OffsetCommitRequest::Topic::Partition& partition,
+                           const config::BrokerConfig& config) {
+    return coordinator::java_length(partition.committed_metadata.value_or("")) >
+           config.offset_metadata_max_bytes;
+}
+
+/// Returns the part of a request for which Kafka checks the epochs of the partitions.
+wire::OffsetCommitRequest with_valid_metadata(wire::OffsetCommitRequest request,
+                                              const config::BrokerConfig& config) {
+    for (auto& topic : request.topics) {
+        std::erase_if(topic.partitions,
+                      [&](const auto& each) { return has_too_much_metadata(each, config); });
+    }
+    std::erase_if(request.topics, [](const auto& topic) { return topic.partitions.empty(); });
+    return request;
+}
+
 /// Returns the record of a partition's offset in a request.
 coordinator::Record record_of(const wire::OffsetCommitRequest& request,
                               const wire::OffsetCommitRequest::Topic& topic,
@@ -109,7 +126,7 @@ ErrorCode GroupShard::refusal_of_commit(const wire::OffsetCommitRequest& request
     const ConsumerGroup* modern = modern_.find(request.group_id);
     const ClassicGroup* classic = classic_.find(request.group_id);
     if (takes_from_old_generation(request)) return ErrorCode::kNone;
-    return modern ? modern_.check_commit(request, version)
+    return modern ? modern_.check_commit(with_valid_metadata(request, config_), version)
                   : refusal_of_classic_commit(classic, request, version);
 }
 
@@ -125,8 +142,7 @@ GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::records_of_commit(
             answer.partition_index = partition.partition_index;
             answer.error_code = refusal;
             if (refusal != ErrorCode::kNone) continue;
-            if (coordinator::java_length(partition.committed_metadata.value_or("")) >
-                config_.offset_metadata_max_bytes) {
+            if (has_too_much_metadata(partition, config_)) {
                 answer.error_code = ErrorCode::kOffsetMetadataTooLarge;
                 continue;
             }
@@ -141,6 +157,9 @@ GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::commit(
     const ErrorCode refusal = refusal_of_commit(request, version);
     if (refusal == ErrorCode::kNone) classic_.on_commit(request.group_id, request.member_id, now);
     auto outcome = records_of_commit(request, refusal, now);
+    // Kafka creates the group in memory even if it writes no offset.
+    if (refusal == ErrorCode::kNone && outcome.records.empty() && !modern_.find(request.group_id))
+        classic_.create_simple(request.group_id);
     outcome.on_appended = [this, member = request.member_id,
                            generation = request.generation_id_or_member_epoch](
                               const auto& records, Offset at, coordinator::Now) {
@@ -262,7 +281,9 @@ ErrorCode GroupShard::refusal_in_transaction(const wire::OffsetCommitRequest& re
         return ErrorCode::kNone;
     }
     if (takes_from_old_generation(request)) return ErrorCode::kNone;
-    if (modern) return modern_.check_commit(request, wire::OffsetCommitRequest::kVersionMax);
+    if (modern)
+        return modern_.check_commit(with_valid_metadata(request, config_),
+                                    wire::OffsetCommitRequest::kVersionMax);
     const bool is_empty = !classic || classic->state() == ClassicState::kEmpty;
     if (is_empty && generation < 0) return ErrorCode::kNone;
     const ErrorCode error = classic->check_member(request.member_id, request.group_instance_id);
@@ -275,6 +296,8 @@ GroupShard::Outcome<wire::OffsetCommitResponse> GroupShard::commit_in_transactio
     std::int16_t version, coordinator::Now now) {
     const ErrorCode refusal = error_of_txn_offset_commit(refusal_in_transaction(request), version);
     auto outcome = records_of_commit(request, refusal, now);
+    if (refusal == ErrorCode::kNone && outcome.records.empty() && !modern_.find(request.group_id))
+        classic_.create_simple(request.group_id);
     for (coordinator::Record& record : outcome.records) {
         record.producer_id = transaction.producer_id;
     }

@@ -135,11 +135,24 @@ void ClassicGroups::erase_simple(const std::string& group) {
     if (known && known->members().empty() && !known->protocol_type()) groups_.erase(group);
 }
 
-void ClassicGroups::start_downgraded(const std::string& id, coordinator::Now now) {
+void ClassicGroups::start_downgraded(const std::string& id, Assignment assignment,
+                                     coordinator::Now now) {
     ClassicGroup* group = find_mutable(id);
     if (!group || group->state() != ClassicState::kStable) return;
     for (const auto& [member_id, member] : group->members()) renew_session(*group, member, now);
-    prepare_rebalance(*group, "the last member of the new protocol left", now);
+    if (assignment == Assignment::kStale)
+        return prepare_rebalance(*group, "the last member of the new protocol left", now);
+    emit_state(*group, "the last member of the new protocol was replaced", std::nullopt);
+    emit_assignment(*group);
+}
+
+void ClassicGroups::interrupt(const std::string& id, coordinator::Now now) {
+    ClassicGroup& group = *find_mutable(id);
+    for (const auto& [member_id, member] : group.members()) {
+        // The session could not expire while the member waited.
+        if (member.awaiting_join || member.awaiting_sync) renew_session(group, member, now);
+    }
+    answer_all(group, ErrorCode::kRebalanceInProgress);
 }
 
 void ClassicGroups::on_loaded(coordinator::Now now) {

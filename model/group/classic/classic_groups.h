@@ -81,8 +81,12 @@ public:
     void create_simple(const std::string& group) { groups_.try_emplace(group, group); }
     /// Removes a group that create_simple() created: it has no record of its own.
     void erase_simple(const std::string& group);
-    /// Starts the rebalance of a group that replay() has just converted from the new protocol.
-    void start_downgraded(const std::string& group, coordinator::Now now);
+    enum class Assignment : std::uint8_t { kCurrent, kStale };
+    /// Starts the sessions of a group that replay() has just converted from the new protocol. Also
+    /// starts a rebalance if the group's assignment is stale.
+    void start_downgraded(const std::string& group, Assignment assignment, coordinator::Now now);
+    /// Answers the waiting requests of a group with kRebalanceInProgress. Requires: it exists.
+    void interrupt(const std::string& group, coordinator::Now now);
     /// Starts the session timeouts of all members.
     void on_loaded(coordinator::Now now);
     /// Answers all waiting requests with kNotCoordinator. Requires: not used afterwards.

@@ -82,13 +82,14 @@ ErrorCode check_classic_member(const ConsumerGroup& group, const Request& reques
 ErrorCode ConsumerGroups::admit_classic(GroupDraft& draft, const wire::JoinGroupRequest& request,
                                         const std::string& member) const {
     const bool is_full = std::cmp_greater_equal(draft.group().members().size(), settings_.max_size);
-    if (is_full && !draft.group().find(member)) return ErrorCode::kGroupMaxSizeReached;
+    const std::string* holder =
+        request.group_instance_id ? draft.group().member_of(*request.group_instance_id) : nullptr;
+    if (is_full && !holder && !draft.group().find(member)) return ErrorCode::kGroupMaxSizeReached;
     const bool may_migrate = settings_.may_upgrade || settings_.may_downgrade;
     if (!may_migrate || !supports(draft.group(), request)) {
         return ErrorCode::kInconsistentGroupProtocol;
     }
     if (!request.group_instance_id) return ErrorCode::kNone;
-    const std::string* holder = draft.group().member_of(*request.group_instance_id);
     if (request.member_id.empty()) {
         if (holder) replace_member(draft, std::string(*holder), member);
         return ErrorCode::kNone;
@@ -111,16 +112,28 @@ ConsumerGroups::Outcome<wire::JoinGroupResponse> ConsumerGroups::join(
         return refuse_join(ErrorCode::kMemberIdRequired, member);
     }
 
+    const ConsumerMember* replaced = is_unknown ? draft.group().find(member) : nullptr;
+    const bool replaces_modern = replaced && !replaced->metadata.classic_member_metadata;
     const auto change = store_metadata(
         draft, member,
         classic_metadata(metadata_of(draft.group(), member), request, *subscription, origin));
     if (!change) return refuse_join(change.error());
     const auto owned = to_subscription(*subscription, {}, "").owned_partitions;
-    advance_member(draft, member, *change, with_topic_ids(owned, topics_), now);
-    timers_.cancel({TimerKind::kJoin, draft.id(), member});
-    start_session(draft.id(), member, *draft.group().find(member), now);
-    start_rebalance(TimerKind::kSync, draft.id(), member, *draft.group().find(member), now);
-    const std::int32_t epoch = draft.group().find(member)->assignment.epoch;
+    std::int32_t epoch = kJoinEpoch;
+    if (replaces_modern && settings_.may_downgrade && has_only_classic_members(draft.group())) {
+        // The classic group gets the current epoch as its generation, even if a new one is due.
+        // Source: GroupMetadataManager.classicGroupJoinToConsumerGroup.
+        GroupDraft next = draft;
+        follow_topics(next, *change);
+        if (next.group().epoch() == next.group().target_epoch()) epoch = next.group().epoch();
+        become_classic(draft, topics_, now.wall_ms);
+    } else {
+        advance_member(draft, member, *change, with_topic_ids(owned, topics_), now);
+        timers_.cancel({TimerKind::kJoin, draft.id(), member});
+        start_session(draft.id(), member, *draft.group().find(member), now);
+        start_rebalance(TimerKind::kSync, draft.id(), member, *draft.group().find(member), now);
+        epoch = draft.group().find(member)->assignment.epoch;
+    }
     return {.records = draft.take_records(),
             .response = {.generation_id = epoch,
                          .protocol_type = std::string(kConsumers),

@@ -58,12 +58,11 @@ struct ConsumerGroupSettings {
 ///
 /// Such a group can also have members of the classic protocol. When the last member of the new
 /// protocol leaves, the records convert it to a classic group without a leader: the owner of the
-/// classic groups must start a rebalance.
+/// classic groups must start a rebalance. The group is converted too when a static member of the
+/// classic protocol replaces that last member.
 ///
 /// Source: Kafka 4.4, GroupMetadataManager (consumerGroup*). Departs: assignments are computed in
-/// the request that needs them, as with group.consumer.assignor.offload.enable=false; if a static
-/// member of the classic protocol replaces the last one of the new protocol, the group is not
-/// converted.
+/// the request that needs them, as with group.consumer.assignor.offload.enable=false.
 class ConsumerGroups {
 public:
     using Groups = std::map<std::string, metadata::Shared<ConsumerGroup>>;
@@ -91,6 +90,8 @@ public:
     Outcome<wire::ConsumerGroupHeartbeatResponse> heartbeat(
         const wire::ConsumerGroupHeartbeatRequest& request, const RequestOrigin& origin,
         coordinator::Now now, const wire::GroupMetadataValue* classic = nullptr);
+    /// Returns true if the settings allow an attempt to convert this classic group.
+    bool may_upgrade(const wire::GroupMetadataValue& classic) const;
     wire::ConsumerGroupDescribeResponse::Group describe(const std::string& group) const;
     /// Returns the tombstones of a group that is deleted or converted to the classic protocol.
     /// Requires: there is such a group.

@@ -74,9 +74,12 @@ std::optional<GroupDraft> from_classic(const std::string& id, const ClassicGroup
         const auto subscription = decode_subscription(member.subscription);
         if (!subscription) return std::nullopt;
         // A member without any assignment so far has no bytes.
-        const auto assignment =
-            decode_assignment(member.assignment).value_or(wire::ConsumerProtocolAssignment());
-        const auto partitions = with_topic_ids(partitions_of(assignment), topics);
+        const auto assignment = member.assignment.empty() ? wire::ConsumerProtocolAssignment()
+                                                          : decode_assignment(member.assignment);
+        // The user data of a custom assignor would be lost.
+        if (!assignment || (assignment->user_data && !assignment->user_data->empty()))
+            return std::nullopt;
+        const auto partitions = with_topic_ids(partitions_of(*assignment), topics);
         draft.write(
             wire::ConsumerGroupMemberMetadataKey{.group_id = id, .member_id = member.member_id},
             classic_metadata_of(group, member, *subscription));

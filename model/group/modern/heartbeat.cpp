@@ -43,6 +43,12 @@ coordinator::Outcome<Response> refuse(ErrorCode error) {
 
 }  // namespace
 
+// Source: GroupMetadataManager.validateOnlineUpgrade.
+bool ConsumerGroups::may_upgrade(const ClassicGroupValue& classic) const {
+    return settings_.may_upgrade && classic.protocol_type == "consumer" &&
+           std::cmp_less_equal(classic.members.size(), settings_.max_size);
+}
+
 ConsumerGroups::Outcome<Response> ConsumerGroups::heartbeat(const Request& request,
                                                             const RequestOrigin& origin,
                                                             coordinator::Now now,
@@ -58,13 +64,15 @@ ConsumerGroups::Outcome<Response> ConsumerGroups::heartbeat(const Request& reque
     if (request.member_epoch < kJoinEpoch) return leave_group(draft, request, now);
     if (classic) {
         auto upgraded = from_classic(request.group_id, *classic, topics_);
-        if (!upgraded || !settings_.may_upgrade) return refuse(ErrorCode::kGroupIdNotFound);
+        if (!upgraded || !may_upgrade(*classic)) return refuse(ErrorCode::kGroupIdNotFound);
         draft = std::move(*upgraded);
     }
 
     const std::string member = request.member_id.empty() ? draw_member_id() : request.member_id;
     const bool is_full = std::cmp_greater_equal(draft.group().members().size(), settings_.max_size);
-    if (is_full && !draft.group().find(member)) return refuse(ErrorCode::kGroupMaxSizeReached);
+    const bool is_static = request.instance_id && draft.group().member_of(*request.instance_id);
+    if (is_full && !is_static && !draft.group().find(member))
+        return refuse(ErrorCode::kGroupMaxSizeReached);
     if (const auto error = admit(draft, request, member); error != ErrorCode::kNone) {
         return refuse(error);
     }

@@ -271,6 +271,11 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     verdict.groups = groups_.summaries(run_, promise_of);
     verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
     verdict.errors = errors_of(ledger_);
+    for (ErrorSummary& each : verdict.errors) {
+        // Only the events of a coordinator show whether it wrote an offset.
+        if (!setup_.sees_nodes && each.request == "commit_offset")
+            each.undecided += std::exchange(each.not_applied, 0);
+    }
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
     sufficient_causes_->explain(verdict.run_impact);
     verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);

@@ -20,20 +20,21 @@ extern const Caveat kAccessRefused, kAcksZeroReconnects, kAllReplicasLoseData, k
     kLateAttemptAfterLostWrite, kLateBrokerRegistration, kLateEndTxn, kLateJoinHeartbeat,
     kLateMarkerEndsNextTransaction, kLateOffsetCommit, kLateWriteJoinsNextTransaction,
     kLeadershipReturnsInFlight, kLogInTwoDirectories, kLogStartInsideBatch, kLogStartMovesBack,
-    kMarkerCompactedBeforeCopy, kMarkerSkippedWithoutLeader, kMarkersSkippedAtFailover, kMoreThanFiveBatches,
-    kOffsetFetchBelowHighWatermark, kOffsetOfDeletedTopic, kOffsetsRemoved,
+    kMarkerCompactedBeforeCopy, kMarkerSkippedWithoutLeader, kMarkersSkippedAtFailover,
+    kMoreThanFiveBatches, kOffsetFetchBelowHighWatermark, kOffsetOfDeletedTopic, kOffsetsRemoved,
     kOpenTransactionStartDeleted, kPipelineRecordsDeleted, kPositionSetByApplication,
     kProcessingExceedsPollInterval, kProducerIdExpired, kProducerSnapshotKeepsOneBatch,
     kProducerStateDeleted, kQuorumStaysDown, kReassignmentDropsIsr,
     kReassignmentRecreatesDeletedLog, kRebootstrapDisabled, kRebootstrapReachesStaleLeader,
     kRebootstrapWaitsForTrigger, kRegistrationBlockedByOwnSession, kRepeatedMarkerForgottenProducer,
-    kRemovedReplicaKeepsLog, kRemovedReplicaStaysEligible, kReplacedCoordinatorAnswers, kReplacedCoordinatorVerifiesWrite,
-    kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange, kSingleControllerLosesMetadata,
-    kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr, kStaticLeaderMissesPartitions,
-    kStaticMemberLeavesWhileProcessing, kStaticMemberSkipsSecondRound,
-    kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped, kTopicRecreated,
-    kTransactionTimeoutAboveMaximum, kTransactionalIdExpired, kTruncationIntoCompactedGap,
-    kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes, kZooKeeperDataLost;
+    kRemovedReplicaKeepsLog, kRemovedReplicaStaysEligible, kReplacedCoordinatorAnswers,
+    kReplacedCoordinatorVerifiesWrite, kResetToLatest, kRestartUnnoticed, kSessionTimeoutOutOfRange,
+    kSingleControllerLosesMetadata, kSplitBatchOvertaken, kStaleIsrExpansion, kStaleMinIsr,
+    kStaticLeaderMissesPartitions, kStaticMemberLeavesWhileProcessing,
+    kStaticMemberSkipsSecondRound, kTombstoneCompactedBeforeCopy, kTooFewReplicas, kTopicIdDropped,
+    kTopicRecreated, kTransactionTimeoutAboveMaximum, kTransactionalIdExpired,
+    kTruncationIntoCompactedGap, kUncleanLeaderElection, kWipedReplicaNotElected, kWipedVoterVotes,
+    kZooKeeperDataLost;
 
 /// Returns all caveats, sorted by id.
 std::span<const Caveat* const> caveat_catalogue();

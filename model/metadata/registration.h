@@ -75,8 +75,8 @@ enum class LeaderRecoveryState : std::int8_t {
 };
 
 /// The state of a partition, as decided by the controller.
-/// Invariant: isr, elr, adding and removing are subsets of replicas; isr and elr are disjoint; the
-/// leader, if there is one, is in isr.
+/// Invariant: isr, adding and removing are subsets of replicas; isr and elr are disjoint; the
+/// leader, if there is one, is in isr. As in Kafka, elr can list a replica that was removed.
 struct PartitionRegistration {
     BrokerIds replicas = {};             // In order of preference.
     std::vector<Uuid> directories = {};  // Log directory of each replica.

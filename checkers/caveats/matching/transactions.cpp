@@ -37,7 +37,8 @@ void add_broken_transactions(Observation& seen, const std::string& transactional
 void add_skipped_marker(Observation& seen, const SkippedMarker& marker, std::string why) {
     const Cause cause{marker.due, std::move(why)};
     const std::string& id = marker.transactional_id;
-    seen.add(kTransactionInvariants, {.partition = marker.partition, .transactional_id = id}, cause);
+    seen.add(kTransactionInvariants, {.partition = marker.partition, .transactional_id = id},
+             cause);
     add_broken_transactions(seen, id, marker.decided, marker.decided, cause);
     add_stuck_transaction(seen, id, cause);
 }

@@ -21,7 +21,9 @@ void LeaderlessMarkers::on_event(const Events& event) {
         if (changed->to.starts_with("Prepare")) {
             const auto names = names_in(changed->partitions);
             decisions_.insert_or_assign(
-                id, Decision{changed->producer_id, {names.begin(), names.end()}, event.id, {{node, due}}});
+                id,
+                Decision{
+                    changed->producer_id, {names.begin(), names.end()}, event.id, {{node, due}}});
         } else if (changed->to.starts_with("Complete") && decisions_.contains(id)) {
             on_completed(id, decisions_.at(id), node);
         }

@@ -23,7 +23,8 @@ public:
                            model::TransactionStateChanged, model::TransactionCoordinatorLoaded>;
 
     /// Requires: `transactions` outlives this object.
-    explicit LeaderlessMarkers(const TransactionChecker& transactions) : transactions_(transactions) {}
+    explicit LeaderlessMarkers(const TransactionChecker& transactions)
+        : transactions_(transactions) {}
 
     void on_event(const Events& event);
     const std::vector<SkippedMarker>& markers() const { return markers_; }

@@ -4,11 +4,12 @@ namespace assize::checkers {
 
 // The change that adds a broker to the ISR can also elect it, so update() would be too late.
 void RemovedElrMembers::on_event(const Events& event) {
-    with_partition<model::IsrChangeProposed>(shadows_, event, [&](const auto& fact, const auto& log) {
-        const LossOracle::PartitionState* state = losses_.in_force(log);
-        if (fact.joining && state && state->replicas.contains(fact.joining->value()))
-            removed_.erase({log.number, fact.joining->value()});
-    });
+    with_partition<model::IsrChangeProposed>(
+        shadows_, event, [&](const auto& fact, const auto& log) {
+            const LossOracle::PartitionState* state = losses_.in_force(log);
+            if (fact.joining && state && state->replicas.contains(fact.joining->value()))
+                removed_.erase({log.number, fact.joining->value()});
+        });
 }
 
 void RemovedElrMembers::update(const PartitionShadow& partition) {

@@ -68,7 +68,8 @@ struct Loss {
         /// A change to a reassignment deleted the logs of all ISR members. This happens only with
         /// ZooKeeper.
         kIsrDropped,
-        /// The new leader stayed in the ELR while a reassignment removed it, and so deleted its log.
+        /// The new leader stayed in the ELR while a reassignment removed it, and so deleted its
+        /// log.
         kRemovedFromReplicas,
     };
     std::string partition;   // For example, "orders-0".

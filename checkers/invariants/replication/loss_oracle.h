@@ -77,7 +77,7 @@ public:
         Brokers leaving = {};  // The replicas that a reassignment is removing or has removed.
         sim::EventId decided_at{0};
 
-        /// Returns the members of the ISR and the ELR.
+        /// Returns the members of the ISR, and the replicas that are members of the ELR.
         Brokers eligible() const;
     };
 

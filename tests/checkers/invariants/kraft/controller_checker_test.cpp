@@ -174,6 +174,22 @@ TEST_F(ControllerCheckerTest, isr_and_elr_are_distinct_replicas) {
     EXPECT_EQ(told.violated(), "valid_isr_and_elr valid_isr_and_elr");
 }
 
+TEST_F(ControllerCheckerTest, only_a_former_member_of_the_isr_is_in_the_elr_without_a_replica) {
+    auto state = partition();
+    commit(state);
+    state.partition_epoch = 2;
+    state.leader_epoch = 2;
+    state.replicas = {1, 3};
+    state.isr = {1};
+    state.elr = {2};
+    commit(state);
+    EXPECT_EQ(told.violated(), "");
+    state.partition_epoch = 3;
+    state.elr = {2, 9};
+    commit(state);
+    EXPECT_EQ(told.violated(), "valid_isr_and_elr");
+}
+
 TEST_F(ControllerCheckerTest, there_is_no_elr_when_enough_are_in_sync) {
     auto state = partition();
     state.isr = {1};

@@ -114,6 +114,55 @@ TEST_F(EligibleLossTest, a_change_of_min_isr_makes_elr_members_ineligible) {
     EXPECT_EQ(elect_after_loss(), Loss::Cause::kAllLost);
 }
 
+class RemovedReplicaTest : public EligibleLossTest {
+protected:
+    /// A reassignment removes broker 2, which stays in the ELR.
+    void remove() { trial.decide({.isr = {1}, .elr = {2}, .replicas = {1, 3}}); }
+    /// Broker 2 is a replica and in the ELR. It is elected with an empty log.
+    std::string elect_empty() {
+        trial.truncate(2, 0);
+        trial.elect(2, 1, {2});
+        return trial.caveats_of_loss(0, 0);
+    }
+    std::string caveats_without_leader(const ToldTrial::Brokers& elr) {
+        trial.decide({.leader = std::nullopt,
+                      .leader_epoch = 1,
+                      .isr = {},
+                      .elr = elr,
+                      .last_known_elr = {1},
+                      .replicas = {1, 3}});
+        return trial.caveats(Anomaly::kNoRecovery, {.partition = "orders-0"});
+    }
+};
+
+TEST_F(RemovedReplicaTest, may_be_elected_without_records_after_it_is_added_again) {
+    remove();
+    trial.decide({.isr = {1}, .elr = {2}});
+    EXPECT_EQ(elect_empty(), "removed-replica-stays-eligible");
+}
+
+TEST_F(RemovedReplicaTest, is_not_a_member_of_the_elr_that_was_always_a_replica) {
+    trial.decide({.isr = {1}, .elr = {2}});
+    EXPECT_EQ(elect_empty(), "");
+}
+
+TEST_F(RemovedReplicaTest, must_have_all_records_after_it_has_joined_the_isr) {
+    remove();
+    trial.decide({.isr = {1, 2}});
+    trial.decide({.isr = {1}, .elr = {2}});
+    EXPECT_EQ(elect_empty(), "");
+}
+
+TEST_F(RemovedReplicaTest, blocks_the_election_of_the_last_known_leader) {
+    remove();
+    EXPECT_EQ(caveats_without_leader({2}), "removed-replica-stays-eligible");
+}
+
+TEST_F(RemovedReplicaTest, does_not_block_the_election_of_another_member_of_the_elr) {
+    remove();
+    EXPECT_EQ(caveats_without_leader({1, 2}), "");
+}
+
 /// The controllers have min.insync.replicas=2, and broker 1 leads with the initial value 1.
 class StaleMinIsrTest : public EligibleLossTest {
 protected:

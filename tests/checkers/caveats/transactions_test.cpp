@@ -289,5 +289,52 @@ TEST(TransactionCaveats, a_replica_differs_only_if_a_marker_was_compacted_before
     EXPECT_EQ(caveats_after_compacted_marker(false, retention - sim::Duration::seconds(1)), "");
 }
 
+/// Broker 3 applies all metadata in a ToldTrial, and the other brokers apply none.
+class SkippedMarkerTest : public testing::Test {
+protected:
+    SkippedMarkerTest() {
+        trial.begin();
+        trial.write(0);
+    }
+    void lose_leader() { trial.decide({.leader = std::nullopt, .leader_epoch = 1, .isr = {1}}); }
+    void change(std::string_view broker, std::string_view from, std::string_view to) {
+        trial.tell(broker, model::TransactionStateChanged{"pay", 7, 0, 0, from, to, "orders-0",
+                                                          60'000, "", 0});
+    }
+    void prepare(std::string_view broker) { change(broker, "Ongoing", "PrepareCommit"); }
+    std::string complete(std::string_view broker) {
+        change(broker, "PrepareCommit", "CompleteCommit");
+        return caveats_in("orders-0");
+    }
+    std::string caveats_in(const char* partition) {
+        return trial.caveats(Anomaly::kTransactionInvariant,
+                             {.partition = partition, .transactional_id = "pay"});
+    }
+    ToldTrial trial;
+};
+
+TEST_F(SkippedMarkerTest, is_explained_in_the_partition_that_had_no_leader) {
+    prepare("broker-3");
+    lose_leader();
+    EXPECT_EQ(caveats_in("orders-0"), "");  // The coordinator may still send the marker.
+    trial.elect(1, 2, {1});
+    EXPECT_EQ(complete("broker-3"), "marker-skipped-without-leader");
+    EXPECT_EQ(caveats_in("other-0"), "");
+}
+
+TEST_F(SkippedMarkerTest, is_not_explained_if_the_leader_had_returned_before_the_decision) {
+    lose_leader();
+    trial.elect(1, 2, {1});
+    trial.decide({.leader_epoch = 2});
+    prepare("broker-3");
+    EXPECT_EQ(complete("broker-3"), "");
+}
+
+TEST_F(SkippedMarkerTest, is_not_explained_if_the_coordinator_still_sees_a_leader) {
+    lose_leader();
+    prepare("broker-2");
+    EXPECT_EQ(complete("broker-2"), "");
+}
+
 }  // namespace
 }  // namespace assize::checkers

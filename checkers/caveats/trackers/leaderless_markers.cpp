@@ -1,6 +1,7 @@
 #include "checkers/caveats/trackers/leaderless_markers.h"
 
-#include "checkers/core/field.h"
+#include <algorithm>
+
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
@@ -18,32 +19,29 @@ void LeaderlessMarkers::on_event(const Events& event) {
             epoch_begins_.try_emplace(applied->epochs[i], applied->epoch_begins[i]);
     } else if (const auto* changed = event.as<model::TransactionStateChanged>()) {
         const std::string id(changed->transactional_id);
-        if (changed->to.starts_with("Prepare")) {
-            const auto names = names_in(changed->partitions);
-            decisions_.insert_or_assign(
-                id,
-                Decision{
-                    changed->producer_id, {names.begin(), names.end()}, event.id, {{node, due}}});
-        } else if (changed->to.starts_with("Complete") && decisions_.contains(id)) {
-            on_completed(id, decisions_.at(id), node);
-        }
+        if (changed->to.starts_with("Prepare")) due_[{id, node}] = due;
+        if (changed->to.starts_with("Complete")) on_completed(id, node);
     } else {
         const auto& loaded = *event.as<model::TransactionCoordinatorLoaded>();
-        for (const auto& [id, known] : transactions_.by_id()) {
-            if (known.log == loaded.partition && decisions_.contains(id))
-                decisions_.at(id).due.try_emplace(node, due);
-        }
+        for (const auto& [id, known] : transactions_.by_id())
+            if (known.log == loaded.partition) due_[{id, node}] = due;
     }
 }
 
-void LeaderlessMarkers::on_completed(const std::string& id, const Decision& decision,
-                                     sim::ProcessId coordinator) {
-    const auto due = decision.due.find(coordinator);
-    if (due == decision.due.end()) return;
-    for (const std::string& partition : decision.partitions) {
-        if (!transactions_.has_committed_marker(decision.producer_id, partition, decision.event) &&
+void LeaderlessMarkers::on_completed(const std::string& id, sim::ProcessId coordinator) {
+    const auto due = due_.find({id, coordinator});
+    const auto known = transactions_.by_id().find(id);
+    if (due == due_.end() || known == transactions_.by_id().end()) return;
+    // These steps leave out the decisions of replaced coordinators.
+    const auto& steps = known->second.steps.present;
+    const auto decision = std::find_if(steps.rbegin(), steps.rend(),
+                                       [](const auto& step) { return step.is_prepared(); });
+    if (decision == steps.rend()) return;
+    for (const std::string& partition : decision->partitions) {
+        if (!transactions_.has_committed_marker(decision->producer_id, partition,
+                                                decision->event) &&
             was_leaderless(partition, due->second.metadata_end, applied_[coordinator].second))
-            markers_.push_back({id, partition, decision.event, due->second.event});
+            markers_.push_back({id, partition, decision->event, due->second.event});
     }
 }
 

@@ -41,14 +41,8 @@ private:
         sim::EventId event{0};
         std::int64_t metadata_end = 0;  // The coordinator had applied the metadata below it.
     };
-    struct Decision {
-        std::int64_t producer_id;
-        std::vector<std::string> partitions;
-        sim::EventId event;
-        std::map<sim::ProcessId, Due> due;  // By coordinator.
-    };
 
-    void on_completed(const std::string& id, const Decision& decision, sim::ProcessId coordinator);
+    void on_completed(const std::string& id, sim::ProcessId coordinator);
     /// Returns true if the partition had no leader in a metadata image that ends in [from, to].
     bool was_leaderless(const std::string& partition, std::int64_t from, std::int64_t to) const;
 
@@ -58,9 +52,8 @@ private:
     std::map<std::int64_t, std::int64_t> epoch_begins_;
     /// The offsets [from, end) of the last update that each node has started to apply.
     std::map<sim::ProcessId, std::pair<std::int64_t, std::int64_t>> applied_;
-    /// The last decision of each transactional id. It is kept after the transaction is complete,
-    /// because the record of the completion can be lost.
-    std::map<std::string, Decision> decisions_;
+    /// The last decision or load, by transactional id and coordinator.
+    std::map<std::pair<std::string, sim::ProcessId>, Due> due_;
     std::vector<SkippedMarker> markers_;
 };
 

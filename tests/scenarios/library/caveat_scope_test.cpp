@@ -278,7 +278,7 @@ const std::vector<Pairing> kPairings{
     {"log-start-moves-back", kAfter, {kRepeat}},
     {"marker-compacted-before-copy", kAfter, {kDirtyRead, kDuplicate, kLoss, kSkip}},
     {"marker-compacted-before-copy", kDuring, {kStuckGroup}},
-    {"marker-skipped-without-leader", kAfter, {kDirtyRead, kSkip}},
+    {"marker-skipped-without-leader", kAfter, {kDirtyRead, kSkip}, 4_s},
     {"markers-skipped-at-failover", kAfter, {kSkip}},
     {"more-than-five-batches", kAfter, {kDuplicate}},
     {"offset-fetch-below-high-watermark", kAfter, {kSkip}},

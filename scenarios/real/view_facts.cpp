@@ -79,7 +79,11 @@ void ViewFacts::emit_partition(const model::metadata::TopicImage& topic, std::in
     const auto known = topics_.find(topic.name);
     const auto* old = known == topics_.end() ? nullptr : known->second.partition(index);
     if (old && *old == now && known->second.id == topic.id) return;
-    const bool is_elected = now.leader && (!old || old->leader != now.leader);
+    // While the only member of the ISR is down, there may be no broker to ask. Its return then
+    // shows only in the leader epoch.
+    const bool has_returned = old && now.isr.size() == 1 && old->isr == now.isr &&
+                              old->replicas == now.replicas && old->leader_epoch < now.leader_epoch;
+    const bool is_elected = now.leader && (!old || old->leader != now.leader || has_returned);
     // The election looks unclean if the new leader was in neither the ISR nor the ELR at the last
     // poll. But a replica can also join the ISR and be elected cleanly between two polls. Such a
     // leader is normally not alone in the ISR, so we require an ISR of size 1.

@@ -32,7 +32,8 @@ sim::Result<void, std::string> compile_driver(const Distribution& clients,
         })
         .map_error([&](const std::string& output) {
             return fmt::format(
-                "cannot compile the driver for the Java clients {}. It needs a JDK 17 or later, "
+                "cannot compile the driver for the Java clients {}. It needs intact jars and a JDK "
+                "17 or later, "
                 "such "
                 "as Debian's package default-jdk-headless. The compiler wrote:\n{}",
                 clients.version, output);

@@ -51,6 +51,9 @@ Clock choose_clock(bool real_time) {
 
 sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
                                               const CommonOptions& common) {
+    if (const auto obstacle = plan.clients ? supervisor::find_obstacle() : std::nullopt)
+        return sim::Failure(LoadError{
+            ExitCode::kInternal, "the Java clients need virtual time, but Assize " + *obstacle});
     const Clock clock = choose_clock(real_time);
     real_time = clock == Clock::kReal;
     if (const auto refusals = real::refusals_of_real_parts(plan, path, clock); !refusals.empty())

@@ -76,9 +76,10 @@ std::optional<LoadError> refuse_unrepeatable_run(const fs::path& folder) {
                                                     checkers::list_caveats());
     if (summary && summary->is_replayable()) return std::nullopt;
     return bad_input(fmt::format(
-        "{} is a run on a real Kafka that depended on real time, so it cannot be repeated exactly; "
+        "{} is a run on a real Kafka that {}, so it cannot be repeated exactly; "
         "use timeline, log or show to read its events, or run its plan again with: assize run {}",
-        folder.string(), for_shell(plan.string())));
+        folder.string(), summary ? "depended on real time" : "did not end with a verdict",
+        for_shell(plan.string())));
 }
 
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,

@@ -1,0 +1,210 @@
+// A replica that a reassignment removes can stay in the ELR. If it is added again, a clean election
+// can choose it although its log is empty. See ../removed-replica-stays-eligible.md. All timeouts
+// have their default values, and every stop is a clean shutdown.
+//
+// Run it with Java 17 and the jars of Kafka 4.4.0:
+//     java -cp 'libs/*' RemovedReplicaStaysEligible.java
+// The exit code is 0 only if the bug occurs and the control holds.
+import java.io.*;
+import java.net.ServerSocket;
+import java.nio.file.*;
+import java.time.Duration;
+import java.util.*;
+import java.util.concurrent.*;
+import java.util.function.Predicate;
+import kafka.server.KafkaConfig;
+import kafka.server.KafkaRaftServer;
+import org.apache.kafka.clients.admin.*;
+import org.apache.kafka.clients.consumer.*;
+import org.apache.kafka.clients.producer.*;
+import org.apache.kafka.common.*;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.serialization.*;
+import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.metadata.storage.Formatter;
+
+public class RemovedReplicaStaysEligible {
+    enum FollowersStop { BEFORE_THE_MOVE, AFTER_THE_MOVE }
+
+    /** Nodes 1 to 5 are brokers. Broker 5 has no replica, and answers while the others are down. */
+    static final int BYSTANDER = 5, CONTROLLER = 6;
+    static final Map<Integer, Integer> PORTS = Map.of(1, freePort(), 2, freePort(), 3, freePort(),
+            4, freePort(), BYSTANDER, freePort(), CONTROLLER, freePort());
+    static final String SERVERS = "127.0.0.1:" + PORTS.get(BYSTANDER);
+    static final String CLUSTER_ID = Uuid.randomUuid().toString();
+    static final Map<Integer, KafkaRaftServer> nodes = new HashMap<>();
+    static String data;
+
+    public static void main(String[] args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> abort(failure));
+        data = Files.createTempDirectory("kafka").toString();
+        System.out.println("Kafka stores its data in " + data);
+        for (int id : List.of(CONTROLLER, 1, 2, 3, 4, BYSTANDER)) startNode(id);
+
+        System.out.println("Control: brokers 1 and 2 stop after the first move");
+        boolean controlHolds = run("control", FollowersStop.AFTER_THE_MOVE)
+                .equals(List.of("first", "second", "third"));
+        System.out.println("Test: brokers 1 and 2 stop before the first move");
+        boolean shown = run("test", FollowersStop.BEFORE_THE_MOVE).equals(List.of("third"));
+        System.out.println("RESULT: the bug " + (shown ? "occurred" : "did not occur")
+                + ", and the control " + (controlHolds ? "held" : "failed"));
+        System.exit(shown && controlHolds ? 0 : 1);
+    }
+
+    /** Returns the records that the partition contains at the end. */
+    static List<String> run(String topic, FollowersStop followersStop) throws Exception {
+        try (var admin = newAdmin()) {
+            var newTopic = new NewTopic(topic, Map.of(0, List.of(3, 1, 2)));
+            newTopic.configs(Map.of("min.insync.replicas", "2"));
+            admin.createTopics(List.of(newTopic)).all().get();
+        }
+        write(topic, "first");
+        write(topic, "second");
+        awaitPartition(topic, "two records are acknowledged", p -> p.isr().size() == 3);
+
+        if (followersStop == FollowersStop.BEFORE_THE_MOVE) stopFollowers(topic);
+        reassign(topic, List.of(4, 1, 2));
+        awaitPartition(topic, "the replica has moved from broker 3 to broker 4",
+                p -> ids(p.replicas()).equals(List.of(4, 1, 2)));
+        await("broker 3 has deleted its log",
+                () -> !Files.exists(Path.of(data, "3", topic + "-0")));
+        if (followersStop == FollowersStop.AFTER_THE_MOVE) stopFollowers(topic);
+
+        stopNode(3);
+        reassign(topic, List.of(3, 1, 2));
+        awaitPartition(topic, "broker 3 has stopped, and the move back has begun",
+                p -> ids(p.replicas()).contains(3));
+        stopNode(4);
+        awaitPartition(topic, "broker 4 has stopped", p -> p.isr().isEmpty());
+
+        // The controller decides on the election when it unfences broker 3. Until then, the
+        // description of the partition has no address for that broker.
+        startNode(3);
+        awaitPartition(topic, "broker 3 is back with an empty log",
+                p -> p.replicas().stream().anyMatch(node -> node.id() == 3 && !node.isEmpty()));
+        for (int id : List.of(4, 1, 2)) startNode(id);
+        awaitPartition(topic, "all brokers are back",
+                p -> Set.copyOf(ids(p.isr())).equals(Set.of(1, 2, 3)));
+
+        // A third record proves that the high watermark hides nothing from the consumer.
+        write(topic, "third");
+        List<String> log = read(topic);
+        System.out.println("  three records are acknowledged, and the log contains " + log);
+        return log;
+    }
+
+    static void stopFollowers(String topic) throws Exception {
+        stopNode(1);
+        stopNode(2);
+        awaitPartition(topic, "brokers 1 and 2 have stopped", p -> p.isr().size() == 1);
+    }
+
+    static void reassign(String topic, List<Integer> replicas) throws Exception {
+        try (var admin = newAdmin()) {
+            admin.alterPartitionReassignments(Map.of(new TopicPartition(topic, 0),
+                    Optional.of(new NewPartitionReassignment(replicas)))).all().get();
+        }
+    }
+
+    static void awaitPartition(String topic, String event, Predicate<TopicPartitionInfo> condition)
+            throws Exception {
+        await(event, () -> {
+            try (var admin = newAdmin()) {
+                var topics = admin.describeTopics(List.of(topic)).allTopicNames().get();
+                var partition = topics.get(topic).partitions().get(0);
+                if (!condition.test(partition)) return false;
+                Node leader = partition.leader();
+                System.out.println("  " + event + ": "
+                        + (leader == null ? "no leader" : "leader " + leader.id())
+                        + ", ISR " + ids(partition.isr()) + ", ELR " + ids(partition.elr()));
+                return true;
+            }
+        });
+    }
+
+    static List<Integer> ids(List<Node> brokers) {
+        return brokers.stream().map(Node::id).toList();
+    }
+
+    /** Each step uses a new client, because an old one may still try a broker that has stopped. */
+    static Admin newAdmin() {
+        return Admin.create(Map.of("bootstrap.servers", SERVERS));
+    }
+
+    static void write(String topic, String value) throws Exception {
+        try (var producer = new KafkaProducer<>(Map.of("bootstrap.servers", SERVERS, "acks", "all"),
+                new StringSerializer(), new StringSerializer())) {
+            producer.send(new ProducerRecord<>(topic, value)).get();
+        }
+    }
+
+    static List<String> read(String topic) {
+        Map<String, Object> config = Map.of("bootstrap.servers", SERVERS);
+        try (var consumer =
+                new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
+            var partition = new TopicPartition(topic, 0);
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            long end = consumer.endOffsets(List.of(partition)).get(partition);
+            var values = new ArrayList<String>();
+            while (consumer.position(partition) < end) {
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> values.add(record.value()));
+            }
+            return values;
+        }
+    }
+
+    /** Starts or restarts a node. */
+    static void startNode(int id) throws Exception {
+        String folder = data + "/" + id;
+        String listener = id == CONTROLLER ? "CONTROLLER" : "PLAINTEXT";
+        var config = new Properties();
+        config.put("process.roles", id == CONTROLLER ? "controller" : "broker");
+        config.put("node.id", "" + id);
+        config.put("log.dirs", folder);
+        config.put("listeners", listener + "://127.0.0.1:" + PORTS.get(id));
+        config.put("controller.listener.names", "CONTROLLER");
+        config.put("controller.quorum.voters", CONTROLLER + "@127.0.0.1:" + PORTS.get(CONTROLLER));
+        // By default, each broker would take 128 MiB of this process for its log cleaner.
+        config.put("log.cleaner.dedupe.buffer.size", "2097152");
+        new Formatter().setPrintStream(new PrintStream(OutputStream.nullOutputStream()))
+                .setClusterId(CLUSTER_ID).setNodeId(id)
+                .setControllerListenerName("CONTROLLER").setIgnoreFormatted(true)
+                .addDirectory(folder).setMetadataLogDirectory(folder).run();
+        nodes.put(id, new KafkaRaftServer(KafkaConfig.fromProps(config), Time.SYSTEM));
+        nodes.get(id).startup();
+    }
+
+    static void stopNode(int id) {
+        nodes.get(id).shutdown();
+        nodes.get(id).awaitShutdown();
+    }
+
+    static void await(String event, Callable<Boolean> condition) throws Exception {
+        long start = System.nanoTime();
+        while (System.nanoTime() - start < Duration.ofMinutes(2).toNanos()) {
+            try {
+                if (condition.call()) return;
+            } catch (ExecutionException failure) {
+                // For example, a broker does not know a new topic yet.
+                if (!(failure.getCause() instanceof RetriableException)) throw failure;
+            }
+            Thread.sleep(1000);
+        }
+        throw new IllegalStateException("Timed out while waiting until " + event);
+    }
+
+    static void abort(Throwable failure) {
+        failure.printStackTrace();
+        System.out.println("RESULT: unknown, because a step failed");
+        System.exit(2);
+    }
+
+    static int freePort() {
+        try (var socket = new ServerSocket(0)) {
+            return socket.getLocalPort();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+}

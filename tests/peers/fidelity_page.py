@@ -120,10 +120,11 @@ def scenario_row(name: str, model: dict, kafka: dict, explanations: dict) -> lis
         same += f". {explanations[name]}"
     if idle := [found[0] for error in kafka["errors"]
                 if (found := re.search(r"fault \d+ \(\w+\)(?= never fired)", error))]:
-        same += f"; on Kafka {', '.join(idle)} affected nothing"
-    return [f"`{name}`", guarantees(one), guarantees(other), same,
+        same += f"; in the real run, {', '.join(idle)} affected nothing"
+    return [f"`{name}`",
             *(f"{outage(one, kind)} / {outage(other, kind)}" for kind in ("write", "read")),
-            f"{model['cpu_s']:.2f} / {cpu_of_kafka(other):.0f}"]
+            f"{model['cpu_s']:.2f} / {cpu_of_kafka(other):.0f}",
+            guarantees(one), guarantees(other), same]
 
 
 def share(differing: list, total: int) -> str:
@@ -166,8 +167,8 @@ def comparison_section(what: str, folder: Path, notes: dict) -> str:
                   "cell has two figures, the first is for the model and the second is for "
                   f"{side}, both in seconds. The outage columns show the longest outage of the "
                   "run, and a dash means less than one second."),
-        table(["scenario", "violated with the model", f"violated with {side}", "same",
-               "write outage", "read outage", "CPU"], rows) + left_out.lists()])
+        table(["scenario", "write outage", "read outage", "CPU", "violated with the model",
+               f"violated with {side}", "same"], rows) + left_out.lists()])
 
 
 def is_confirmed(found) -> bool:

@@ -187,6 +187,8 @@ struct RelayDirections {
             if (kind == Relayed::kKafkaClient) message = messages.on_request(*frame, taps);
             if (kind == Relayed::kKafkaServer)
                 message = messages.on_response(*frame, ErrorOfResponse::kRead);
+            // The tap's events may trigger a fault, which must start before the request is sent.
+            if (taps.on_request) fiber.sleep(sim::Duration::microseconds(1));
             const auto sent = connection.send(fiber, std::move(*frame));
             if (!sent) return sent.error();
             if (message) emit_sent(fiber.incarnation(), *message, *sent);

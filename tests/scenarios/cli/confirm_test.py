@@ -272,8 +272,8 @@ class Fidelity(WithStandIn):
             (results / f"{name}.json").write_text(json.dumps(result), "utf-8")
         self.fidelity("page")
         self.assertIn("**0 of 1 (0 %)** violate the same", self.page())
-        self.assertRegex(self.page(), r"`leader_crash` \|([^|]*\|){3} none \| [^|]*durability.acked-"
-                                      r"survives[^|]* \| \*\*no\*\*: \*\*unexplained\*\* \|")
+        self.assertRegex(self.page(), r"`leader_crash` \|([^|]*\|){3} none \| [^|]*durability."
+                                      r"acked-survives[^|]* \| \*\*no\*\*: \*\*unexplained\*\* \|")
         self.fidelity("page", explanations='scenarios.leader_crash = "It has no disk."')
         self.assertIn("We have no explanation for 0 of", self.page())
         self.assertIn("**no**: It has no disk.", self.page())

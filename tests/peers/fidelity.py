@@ -11,6 +11,8 @@ is if --out has no results for it.
                                       have `cause_in`, and the open plans
     fidelity.py page                  only writes the page, from the results so far
 
+The draw changes when the library does. To repeat a comparison, give the names of its scenarios.
+
 Each result is a file in --out, and is not measured again unless --again is given. Ctrl-C therefore
 loses only the runs in progress. This is a measurement, not a test.
 """

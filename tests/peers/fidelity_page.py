@@ -209,9 +209,8 @@ def findings_section(folder: Path, names: list, caveats: dict, explanations: dic
                   "counts attempts instead. An attempt is idle if one of its faults affected "
                   "nothing. "
                   "The control run uses the same plan without the decisive fault. A control "
-                  "run holds if none of Kafka's guarantees is violated. When the "
-                  "cause is in the client, the Kafka runs confirm only that real nodes send "
-                  "the responses that trigger it."),
+                  "run holds if none of Kafka's guarantees is violated. The runs "
+                  "use Kafka's Java clients wherever these can run the plan."),
         table(["finding", "cause in", "Kafka", "anomaly", "shown by the model", "shown by Kafka",
                "idle", "no verdict", "control", "explanation"], rows) + left_out.lists()])
 

@@ -35,7 +35,7 @@ name = "worker"
 from = ["orders"]
 to = "totals"
 workers = 1
-consumer = { "session.timeout.ms" = 6000 }
+consumer_config = { "session.timeout.ms" = 6000 }
 [phases]
 warm_up = "5s"
 faults = "3s"
@@ -92,7 +92,7 @@ class JavaClientsTest(unittest.TestCase):
 
     def test_a_setting_that_the_release_rejects_is_an_error(self):
         run = self.assize("run", "pipeline.toml", "--clients", "java:3.9.2", "--set",
-                          'pipeline.0.consumer."auto.offset.reset"="by_duration:PT1H"')
+                          'pipeline.0.consumer_config."auto.offset.reset"="by_duration:PT1H"')
         self.assertEqual(run.returncode, 65, run.stdout + run.stderr)
         self.assertIn("worker-1 got an unexpected exception from its client", run.stderr)
 

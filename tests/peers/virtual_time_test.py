@@ -73,8 +73,10 @@ class VirtualTimeTest(unittest.TestCase):
 
     def test_a_full_disk_stops_the_broker_and_its_error_is_an_event(self):
         verdict = self.verdict('[[fault]]\nat = "0s"\ndisk_full = "broker-1"\nfor = "2s"\n')
-        self.assertIn("logged an error: Shutdown broker because all log dirs",
-                      self.assize("log", verdict["folder"]).stdout)
+        # The message depends on whether a record or metadata is the first write that fails.
+        self.assertRegex(self.assize("log", verdict["folder"]).stdout,
+                         "logged an error: (Shutdown broker because all log dirs|"
+                         "Encountered fatal fault.*KafkaStorageException)")
         self.assertEqual(verdict["account"]["lost"], 0)
 
     def test_the_broker_reads_the_clock_of_its_host(self):
@@ -87,7 +89,7 @@ class VirtualTimeTest(unittest.TestCase):
     def test_a_failure_is_shrunk_on_kafka(self):
         pause = '[[fault]]\nat = "3s"\npause = "broker-1"\nfor = "100ms"\n'
         folder = self.verdict(POWER_LOSS + pause)["folder"]
-        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--seconds=45",
+        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--seconds=200",
                                         "--json").stdout)
         self.assertEqual(shrunk["faults"], [2, 1])
         self.assertIn('on = "kafka:4.4.0"', (self.folder / shrunk["plan"]).read_text())

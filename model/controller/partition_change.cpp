@@ -101,7 +101,7 @@ std::size_t PartitionChangeBuilder::effective_min_isr() const {
     return std::min(static_cast<std::size_t>(min_isr_), replicas.size());
 }
 
-// As in Kafka, a broker stays in the ELR, or enters it, even if it is no longer a replica.
+// Kafka lets a broker stay in the ELR, or enter it, even if it is no longer a replica.
 // Source: PartitionChangeBuilder.maybePopulateTargetElr;
 // docs/kafka/removed-replica-stays-eligible.md. Departs: Kafka limits the minimum by the number of
 // replicas of partition 0 before the change.

@@ -23,8 +23,8 @@ inline constexpr std::string_view kEventsWithClientErrors[] = {
     "call_failed",           "offset_commit_ended", "operator_answered", "producer_batch_retried",
     "producer_batch_failed", "producer_failed",     "transaction_ended"};
 
-/// What the clients of a run have seen: the names of the violated guarantees, and the errors after
-/// the warm-up in the form "NOT_COORDINATOR in offset_commit_ended".
+/// The names of the guarantees that a run has violated, and the errors that its clients got after
+/// the warm-up. An error has the form "NOT_COORDINATOR in offset_commit_ended".
 using Symptoms = std::set<std::string>;
 
 /// Like run(), but also adds the symptoms of the run to `symptoms`.

@@ -1,6 +1,6 @@
 #pragma once
 
-// What a plan means on a release of Kafka that is older than the model.
+// The meaning of a plan on a release of Kafka that is older than the model.
 
 #include <string>
 

@@ -26,8 +26,8 @@ void add_loss(Observation& seen, const Loss& loss, const Cause& cause);
 /// offset `from` onwards count as lost.
 void add_loss_without_leader(Observation& seen, const std::string& partition, std::int64_t from,
                              Loss::Cause kind, const Cause& cause);
-/// Like add_loss(), if the logs of the nodes are not visible. The lost offsets are those of the
-/// records that went to earlier leaders, that a client saw, and that the final read did not find.
+/// Like add_loss(), if the logs of the nodes are not visible. A record counts as lost if it went
+/// to an earlier leader, a client saw it, and the final read did not find it.
 void add_loss_from_outside(Observation& seen, Loss loss);
 /// Calls add_loss() for every loss that has the given cause.
 void add_losses(Observation& seen, Loss::Cause cause);

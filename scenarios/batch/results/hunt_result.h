@@ -61,7 +61,7 @@ struct FailureKind {
     /// Descriptions of the plan's faults. Set only if the plan was shrunk, or if it comes from the
     /// corpus of saved failing plans.
     std::vector<std::string> fault_lines = {};
-    /// What the model shows for the plan. Set only for a violation on real processes.
+    /// The model's result for the plan. Set only for a violation on real processes.
     std::string hint = {};
     // The following four members are used only when the hunt tests a real application.
     std::string run_folder = {};    // The folder of one application run in which the plan failed.

@@ -33,7 +33,7 @@ constexpr const char* kCommitsInWords[] = {"commits before processing", "commits
                                            "commits asynchronously after processing",
                                            "commits automatically", "never commits"};
 
-/// Writes the sections about one run on Kafka. All times are those of its logs.
+/// Writes the sections about one run on Kafka. All times match its logs.
 class AttemptReport {
 public:
     AttemptReport(const Confirmation& all, const KafkaRun& attempt,
@@ -192,7 +192,7 @@ void AttemptReport::add_steps(reports::Document& page) const {
                         step.sentence});
     page.table({"step", "time", "event"}, rows);
     page.paragraph(fmt::format(
-        "The times are those of the logs. A crash is SIGKILL, and a proxy causes the faults of the "
+        "The times match the logs. A crash is SIGKILL, and a proxy causes the faults of the "
         "network. A name such as producer-1/5 identifies a record by its producer and its number. "
         "Faults that still last end at {}, and then a new consumer makes the final read.",
         clock_.text_of(events_.origin_ns + plan_.phases.faults.nanoseconds())));

@@ -23,7 +23,7 @@ private:
     std::map<std::int64_t, std::int64_t> offsets_;
 };
 
-/// What a violation is about.
+/// The names and the times that make a log line relevant to a violation.
 struct LogInterest {
     std::set<std::string> names = {};    // Partitions, groups and transactional ids.
     std::set<std::string> clients = {};  // The names of the processes.

@@ -20,7 +20,7 @@ inline std::string broken_in(const ClusterView& view, const PartitionRef& ref) {
     };
     if (metadata::has_duplicates(partition.replicas)) return "a replica twice";
     if (!subset(partition.isr)) return "isr is no subset of replicas";
-    // As in Kafka, the ELR can list a removed replica.
+    // Kafka lets the ELR list a removed replica.
     if (metadata::has_duplicates(partition.elr)) return "a broker twice in the elr";
     if (!subset(partition.adding) || !subset(partition.removing)) return "adding or removing";
     for (BrokerId broker : partition.elr) {

@@ -117,7 +117,11 @@ void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId
         if (is_back && run_.is_running(broker)) partition.struck.erase(broker);
     }
     std::erase_if(partition.left_behind, [&](std::int32_t id) { return !now->elr.contains(id); });
-    if (leader != fact.controller && uninformed_.contains(run_.setup().node_name(leader)))
+    // The ELR has members only while the ISR is too small for the controller. If the ISR is large
+    // enough for the original setting, then the setting has been raised.
+    const TopicSetup* topic = run_.setup().topic_at(leader, fact.topic);
+    if (topic && std::ssize(now->isr) >= topic->min_insync_replicas && leader != fact.controller &&
+        uninformed_.contains(run_.setup().node_name(leader)))
         partition.left_behind.insert(now->elr.begin(), now->elr.end());
     // The controller's ELR is not trusted. A replica stays eligible while the ISR is too small to
     // commit, unless the replica has crashed (KIP-966).

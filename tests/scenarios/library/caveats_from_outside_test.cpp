@@ -170,6 +170,8 @@ const Withheld kWithheld[]{
              node.timeouts->producer_id_expiration = sim::Duration::seconds(86'400);
      }},
     {"stale-min-isr", is_any<model::FaultBegan>},
+    {"stale-min-isr", nullptr,
+     [](checkers::RunConfig& setup) { setup.topics.front().min_insync_replicas = 2; }},
 };
 
 TEST(CaveatsFromOutside, are_not_recognised_if_one_condition_is_missing) {

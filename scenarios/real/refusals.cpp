@@ -106,6 +106,12 @@ std::vector<SettingRow> impossible_settings(const Plan& plan) {
     const auto own_capacity = [](const auto& node) {
         return node.disk.capacity_bytes != sim::DiskProfile{}.capacity_bytes;
     };
+    // The model accepts a small buffer, so that a short run can fill it.
+    const auto small_buffer = [&](const model::NodeConfig& node) {
+        const auto config = model::config_of(plan.cluster, node);
+        return config && config->log_cleaner_dedupe_buffer_size <=
+                             std::int64_t{config->log_cleaner_threads} << 20U;
+    };
     return {
         {plan.cluster.bug.has_value(), "a planted bug (variant)", "only the model has these"},
         {is_secure(security), "TLS or SASL", kNoLogins},
@@ -114,6 +120,9 @@ std::vector<SettingRow> impossible_settings(const Plan& plan) {
          "a new cluster begins with the epoch 0"},
         {any_node_has(plan, own_clock), "the clock of a node", kOnlyInVirtualTime},
         {any_node_has(plan, own_capacity), "the capacity of a disk", kOnlyInVirtualTime},
+        {std::ranges::any_of(plan.cluster.nodes, small_buffer),
+         "this log.cleaner.dedupe.buffer.size",
+         "Kafka starts only with more than 1 MiB for each cleaner thread"},
         {plan.app.has_value(), "[app]", "only the clients of the plan can drive it"},
     };
 }

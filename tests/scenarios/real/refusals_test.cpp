@@ -100,6 +100,15 @@ TEST(RealRefusals, list_all_settings_at_once) {
                 AllOf(HasSubstr("TLS"), HasSubstr("first_producer_epoch"), HasSubstr("clock")));
 }
 
+TEST(RealRefusals, name_a_buffer_of_the_cleaner_with_which_kafka_does_not_start) {
+    Plan plan = plan_in_library("stale_min_isr");
+    plan.cluster.settings["log.cleaner.dedupe.buffer.size"] = "2097152";
+    EXPECT_THAT(refusals_of(plan, "x.toml", Clock::kVirtual), ElementsAre());
+    plan.cluster.settings["log.cleaner.threads"] = "2";
+    EXPECT_THAT(to_string(refusals_of(plan, "x.toml", Clock::kVirtual)),
+                HasSubstr("log.cleaner.dedupe.buffer.size"));
+}
+
 TEST(RealRefusals, leave_the_models_scheduling_to_a_note) {
     Plan plan = plan_in_library("stale_min_isr");
     EXPECT_THAT(notes_on_ignored_settings(plan, Clock::kVirtual), ElementsAre());

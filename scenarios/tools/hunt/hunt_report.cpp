@@ -443,8 +443,10 @@ std::string hunt_progress(const HuntResult& result) {
                            result.repeated, kinds);
     }
     const std::int64_t ms = std::max<std::int64_t>(result.wall_ns / 1'000'000, 1);
-    return fmt::format("{}, {} per second, {}", count_of(result.runs, "run"),
-                       result.runs * 1000 / ms, kinds);
+    const std::int64_t per_hour = result.runs * 3'600'000 / ms;
+    const bool is_slow = per_hour < 3600;
+    return fmt::format("{}, {} per {}, {}", count_of(result.runs, "run"),
+                       is_slow ? per_hour : per_hour / 3600, is_slow ? "hour" : "second", kinds);
 }
 
 std::string github_annotations(const HuntResult& result) {

@@ -74,6 +74,11 @@ endif()
 # The packages contain the component `runtime` (cmake/package).
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME runtime)
 install(DIRECTORY library/ DESTINATION "${CMAKE_INSTALL_DATADIR}/assize/scenarios")
+install(
+  DIRECTORY "${PROJECT_SOURCE_DIR}/docs/kafka/reproductions"
+  DESTINATION "${CMAKE_INSTALL_DATADIR}/assize"
+  FILES_MATCHING
+  PATTERN "*.toml")
 
 set(revision "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp")
 assize_revision(OUTPUT "${revision}" DEPENDS assize_tools assize_scenarios assize_sim)

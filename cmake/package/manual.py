@@ -90,6 +90,7 @@ def manual(version: str, top: Help, commands: dict[str, Help]) -> str:
             lines += [".PP", mode, roff(command.footer), ".fi"]
     codes = re.findall(r"= (\d+), +// (.*)", (ROOT / "scenarios/run/exit_code.h").read_text())
     files = [("share/assize/scenarios", "The scenario library, below the install prefix."),
+             ("share/assize/reproductions", "The plans that confirm some caveats on a real Kafka."),
              ("share/doc/assize/examples", "Example programs and configurations.")]
     return "\n".join([*lines, ".SH EXIT STATUS", *roff_list(codes), ".SH FILES", *roff_list(files)])
 

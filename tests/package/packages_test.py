@@ -102,6 +102,8 @@ class Deb(unittest.TestCase):
         usr, library = WORK / "deb/usr", ROOT / "scenarios/library"
         self.assertEqual(sorted(each.name for each in usr.iterdir()), ["bin", "share"])
         self.assertTrue((usr / "share/doc/assize/examples/producer.py").is_file())
+        self.assertEqual({each.name for each in (usr / "share/assize/reproductions").iterdir()},
+                         {each.name for each in ROOT.glob("docs/kafka/reproductions/*.toml")})
         listed = json.loads(run(usr / "bin/assize", "list", "scenarios", "--json").stdout)
         self.assertEqual({WORK / each["path"] for each in listed["scenarios"]},
                          {usr / "share/assize/scenarios" / each.relative_to(library)

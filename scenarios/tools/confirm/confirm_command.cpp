@@ -31,6 +31,7 @@
 #include "scenarios/tools/confirm/run_on_kafka.h"
 #include "scenarios/tools/hunt/hunt_json.h"
 #include "scenarios/tools/run/saved_run.h"
+#include "scenarios/tools/run/scenario_library.h"
 #include "scenarios/tools/serve/session_replay.h"
 #include "sim/result.h"
 
@@ -127,9 +128,23 @@ void say_if_real_run(const std::string& folder, const CommonOptions& common) {
             run ? violations_in_words(run->summary.verdict, "it violated") : "it had no verdict"));
 }
 
+/// Returns the plan that shows a caveat on a real Kafka. This is the caveat's scenario, unless that
+/// scenario does not suit real nodes. A plan of the same name then exists among the reproductions.
+std::string plan_for_caveat(std::string_view id, const CommonOptions& common) {
+    const std::string scenario(checkers::find_caveat(id)->scenario);
+    const char* folder = is_installed() ? "../reproductions" : "../../docs/kafka/reproductions";
+    const auto plan = (library_folder() / folder / (scenario + ".toml")).lexically_normal();
+    std::error_code ignored;
+    if (library_folder().empty() || !std::filesystem::exists(plan, ignored)) return scenario;
+    say(common, fmt::format("The scenario {} does not suit real nodes, so this plan is used: {}",
+                            scenario, plan.string()));
+    return plan.string();
+}
+
 /// If `options` lacks --on or --clients, fills in the choice of the plan. --on always gets a value.
 sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock,
-                                                ConfirmOptions& options) {
+                                                ConfirmOptions& options,
+                                                const CommonOptions& common) {
     std::error_code ignored;
     if (std::filesystem::exists(std::filesystem::path(choice.path) / kHuntFile, ignored))
         return sim::Failure(needs_plan_of_hunt(choice.path));
@@ -141,7 +156,7 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock,
         is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
     if (!caveat.empty()) {
         if (const auto error = check_caveat_id(caveat)) return sim::Failure(bad_input(*error));
-        choice.path = checkers::find_caveat(caveat)->scenario;
+        choice.path = plan_for_caveat(caveat, common);
     }
     choice.path = plan_path_of(choice.path);
     if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
@@ -289,7 +304,7 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     say_if_real_run(choice->path, common);
     const Clock clock = choose_clock(options.real_time);
     ConfirmOptions chosen = options;
-    auto adaptation = adapt_chosen(*choice, clock, chosen);
+    auto adaptation = adapt_chosen(*choice, clock, chosen, common);
     if (!adaptation) return print_error(adaptation.error());
     const Plan& plan = adaptation->plan;
     Confirmation all{.clock = clock,

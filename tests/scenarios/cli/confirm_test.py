@@ -124,6 +124,17 @@ class Confirm(WithStandIn):
         found = json.loads(self.written("confirm.json").read_bytes())
         self.assertEqual(found["cause_in"], "client")
 
+    def test_a_caveat_uses_the_plan_that_was_kept_for_real_nodes(self):
+        plans = sorted(TESTS.parent.glob("docs/kafka/reproductions/*.toml"))
+        self.assertTrue(plans)
+        for plan in plans:
+            with self.subTest(plan.stem):
+                caveat = plan.stem.replace("_", "-")
+                self.assertIn(caveat, self.call(PROGRAM, "run", plan, code=0).stdout)
+                # The missing Kafka ends the command after it has accepted the plan.
+                answer = self.call(PROGRAM, "confirm", caveat, "--on=kafka:./missing", code=USAGE)
+                self.assertIn(f"reproductions/{plan.name}", answer.stderr)
+
     def test_an_attempt_with_another_anomaly_is_a_miss(self):
         answer = self.confirm(self.plan(DUPLICATE + CRASH), code=NOT_SHOWN)
         self.assertRegex(answer.stdout, r"attempt-1 +1 +Anomaly not shown: other violations: ")

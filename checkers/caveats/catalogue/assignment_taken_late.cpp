@@ -20,9 +20,7 @@ const Caveat kAssignmentTakenLate{
                         "list that partition. The coordinator then gives the partition to another "
                         "member, and both members own it for a moment",
              .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, "
-                          "AbstractMembershipManager.maybeReconcile; only the part of the nodes "
-                          "was reproduced, and the Java client may differ from our model since "
-                          "KAFKA-20106 and KAFKA-20145; we know of no report",
+                          "AbstractMembershipManager.maybeReconcile; we know of no report",
              .versions = "4.4.0",
              .workaround = "no workaround is known",
              .scenario = "assignment_taken_late",

@@ -46,14 +46,14 @@ void observe_classic_members_miss_rebalance(Observation& seen) {
 const Caveat kClassicMembersMissRebalance{
     .info = {.id = "classic-members-miss-rebalance",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary = "A group was upgraded to KIP-848 and may not be downgraded. While it has "
                         "only classic members, it does not rebalance when a member leaves or a "
                         "partition is added, so partitions have no owner until a member joins",
              .reference =
                  "GroupMetadataManager.classicGroupHeartbeatToConsumerGroup, which ignores "
                  "the group epoch since KAFKA-20272; we know of no report",
-             .versions = "4.4",
+             .versions = "4.4.0",
              .workaround = "keep a member with group.protocol=consumer in the group, or restart a "
                            "classic member",
              .scenario = "classic_members_miss_rebalance",

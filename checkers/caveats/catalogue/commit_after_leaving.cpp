@@ -29,14 +29,14 @@ void observe_commit_after_leaving(Observation& seen) {
 const Caveat kCommitAfterLeaving{
     .info = {.id = "commit-after-leaving",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary =
                  "A member (KIP-848) leaves its group and then retries a commit without a member "
                  "epoch. The group is empty by then, so the coordinator accepts the old offset. "
                  "Records that another member has already processed are then processed again",
              .reference = "CommitRequestManager.onMemberEpochUpdated, "
                           "ConsumerGroup.validateOffsetCommit; we know of no report",
-             .versions = "4.4",
+             .versions = "4.4.0",
              .workaround =
                  "keep max.poll.interval.ms above default.api.timeout.ms plus the processing time",
              .scenario = "commit_after_leaving",

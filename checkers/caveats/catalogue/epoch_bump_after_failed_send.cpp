@@ -74,8 +74,7 @@ const Caveat kEpochBumpAfterFailedSend{
                         "are then written twice",
              .reference = "KAFKA-14034; TransactionManager.handleFailedBatch; "
                           "TransactionManager.bumpIdempotentProducerEpoch; KIP-360; "
-                          "rd_kafka_idemp_drain_epoch_bump in librdkafka; reproduced once with the "
-                          "Java producer",
+                          "rd_kafka_idemp_drain_epoch_bump in librdkafka",
              .versions = "4.4.0",
              .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
              .scenario = "epoch_bump_after_failed_send",

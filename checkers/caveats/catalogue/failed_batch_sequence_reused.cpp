@@ -69,14 +69,14 @@ void observe_failed_batch_sequence_reused(Observation& seen) {
 const Caveat kFailedBatchSequenceReused{
     .info = {.id = "failed-batch-sequence-reused",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary =
                  "A transactional producer treats a batch as failed although the leader wrote it, "
                  "and reuses its sequence numbers for the next batch. The leader mistakes the next "
                  "batch for a duplicate, and acknowledges it without writing it",
              .reference = "TransactionManager.handleFailedBatch; "
                           "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
-             .versions = "4.4",
+             .versions = "4.4.0",
              .workaround = "set transaction.version=2, and rely on the result of the commit "
                            "instead of the result of a send",
              .scenario = "failed_batch_sequence_reused",

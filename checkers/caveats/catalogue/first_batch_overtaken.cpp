@@ -26,8 +26,7 @@ const Caveat kFirstBatchOvertaken{
              .summary = "A log that has no batch from a producer accepts any sequence number from "
                         "that producer. A later batch can therefore overtake the first batch. The "
                         "first batch then fails or is written out of order",
-             .reference = "KAFKA-15591; ProducerAppendInfo.checkSequence; only the part of the "
-                          "nodes was reproduced",
+             .reference = "KAFKA-15591; ProducerAppendInfo.checkSequence",
              .versions = "2.5 to 4.4; the fix on trunk covers only logs that never had a record",
              .workaround = "set max.in.flight.requests.per.connection=1",
              .scenario = "first_batch_overtaken",

@@ -48,7 +48,7 @@ void observe_late_marker_ends_next_transaction(Observation& seen) {
 const Caveat kLateMarkerEndsNextTransaction{
     .info = {.id = "late-marker-ends-next-transaction",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary = "With transaction.version below 2, all of a producer's transactions share "
                         "one producer epoch. A WriteTxnMarkers request that arrives after the "
                         "coordinator's retry can therefore commit or abort part of a later "

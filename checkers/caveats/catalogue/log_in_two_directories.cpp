@@ -24,12 +24,12 @@ void observe_log_in_two_directories(Observation& seen) {
 const Caveat kLogInTwoDirectories{
     .info = {.id = "log-in-two-directories",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary = "A broker's log directory fails, and a replica from that directory is "
                         "assigned to the broker again. The broker creates a second log in another "
                         "directory. It then has the same log twice, and cannot start again",
              .reference = "LogManager.getOrCreateLog and loadLog",
-             .versions = "4.4",
+             .versions = "4.4.0",
              .workaround = "delete the log in the directory that had failed",
              .scenario = "log_in_two_directories",
              .cause_in = CausePlace::kNodes},

@@ -26,9 +26,10 @@ const Caveat kMarkersSkippedAtFailover{
              .summary = "A broker registers while there is no controller, and becomes a "
                         "transaction coordinator before it has the partitions' metadata. It "
                         "therefore does not send transaction markers to those partitions",
-             .reference = "KafkaController.onControllerFailover; "
-                          "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue, the branch "
-                          "that KAFKA-20734 also reaches; reproduced only with an added delay",
+             .reference =
+                 "KafkaController.onControllerFailover; "
+                 "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue, the branch that "
+                 "KAFKA-20734 also reaches; reproduced only with a delayed LeaderAndIsr response",
              .versions = "3.9.2 with ZooKeeper",
              .workaround = "end the transaction with kafka-transactions.sh abort, or use KRaft",
              .scenario = "markers_skipped_at_failover",

@@ -44,24 +44,24 @@ void observe_more_than_five_batches(Observation& seen) {
 }  // namespace
 
 const Caveat kMoreThanFiveBatches{
-    .info =
-        {.id = "more-than-five-batches",
-         .kind = CaveatKind::kKafkaBug,
-         .evidence = Evidence::kReproduced,
-         .summary = "A producer sends five more batches to a new leader while an earlier batch is "
-                    "in flight to the old leader. The new leader rejects the retry of the earlier "
-                    "batch. If the responses from both leaders are lost, the producer writes "
-                    "batches again in a new producer epoch. Otherwise, it retries until the batch "
-                    "expires",
-         .reference =
-             "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and KAFKA-18905, "
-             "which do not mention duplicates; reproduced once with the Java producer",
-         .versions = "4.4.0",
-         .workaround = "set max.in.flight.requests.per.connection=1",
-         .scenario = "more_than_five_batches",
-         .cause_in = CausePlace::kClient,
-         .client_does = "has more than five batches for one partition in flight to two leaders, "
-                        "and resends those batches in a new producer epoch"},
+    .info = {.id = "more-than-five-batches",
+             .kind = CaveatKind::kKafkaBug,
+             .evidence = Evidence::kReproduced,
+             .summary =
+                 "A producer sends five more batches to a new leader while an earlier batch is "
+                 "in flight to the old leader. The new leader rejects the retry of the earlier "
+                 "batch. If the responses from both leaders are lost, the producer writes "
+                 "batches again in a new producer epoch. Otherwise, it retries until the batch "
+                 "expires",
+             .reference = "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and "
+                          "KAFKA-18905, which do not mention duplicates",
+             .versions = "4.4.0",
+             .workaround = "set max.in.flight.requests.per.connection=1",
+             .scenario = "more_than_five_batches",
+             .cause_in = CausePlace::kClient,
+             .client_does =
+                 "has more than five batches for one partition in flight to two leaders, "
+                 "and resends those batches in a new producer epoch"},
     .explains = {Anomaly::kDuplicateWrite, Anomaly::kLateSend},
     .observe = observe_more_than_five_batches,
     .needs_facts_of_nodes = false};

@@ -66,13 +66,13 @@ void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
 const Caveat kRebootstrapReachesStaleLeader{
     .info = {.id = "rebootstrap-reaches-stale-leader",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary = "After a rebootstrap, a client accepts outdated metadata and contacts a "
                         "former leader. That broker rejects a producer's batch, so the producer "
                         "writes the batch again in a new producer epoch. Or the broker reports a "
                         "consumer's position as out of range, so the consumer resets its position",
              .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
-             .versions = "4.4",
+             .versions = "4.4.0",
              .workaround = "set metadata.recovery.strategy=none",
              .scenario = "rebootstrap_reaches_stale_leader",
              .cause_in = CausePlace::kClient,

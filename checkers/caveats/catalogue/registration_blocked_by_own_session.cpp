@@ -23,7 +23,7 @@ void observe_registration_blocked_by_own_session(Observation& seen) {
 const Caveat kRegistrationBlockedByOwnSession{
     .info = {.id = "registration-blocked-by-own-session",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kDocumented,
+             .evidence = Evidence::kReproduced,
              .summary = "A broker creates its registration znode but gets no response. The znode "
                         "still exists when the broker's next ZooKeeper session starts. The broker "
                         "therefore gets NODEEXISTS, and runs without a registration",

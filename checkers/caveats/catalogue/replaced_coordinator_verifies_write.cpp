@@ -32,13 +32,13 @@ void observe_replaced_coordinator_verifies_write(Observation& seen) {
 const Caveat kReplacedCoordinatorVerifiesWrite{
     .info = {.id = "replaced-coordinator-verifies-write",
              .kind = CaveatKind::kKafkaBug,
-             .evidence = Evidence::kSource,
+             .evidence = Evidence::kReproduced,
              .summary = "With transaction.version below 2, a former transaction coordinator that "
                         "has not resigned yet verifies a write from the state of an earlier "
                         "transaction. The partition gets no marker when the transaction ends",
              .reference = "TransactionCoordinator.handleAddPartitionsToTransaction, "
                           "TransactionCoordinator.handleVerifyPartitionsInTransaction",
-             .versions = "3.9 and 4.4 with transaction.version below 2",
+             .versions = "3.9 and 4.4.0 with transaction.version below 2",
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
              .scenario = "replaced_coordinator_verifies_write",
              .cause_in = CausePlace::kNodes},

@@ -117,6 +117,16 @@ class Documentation(unittest.TestCase):
             else:
                 self.assertEqual(description.search(page)[0], wanted)
 
+    def test_each_bug_of_kafka_was_shown_with_real_nodes_and_the_java_clients(self):
+        for caveat in assize("list", "caveats", "--json"):
+            if section_of(caveat) != "kafka-bug":
+                continue
+            with self.subTest(caveat["id"]):
+                self.assertEqual(caveat["evidence"], "reproduced")
+                page = (PAGE.parent / f"kafka/confirmed/{caveat['id']}.md").read_text("utf-8")
+                self.assertIn("--clients java:", page)
+                self.assertRegex(page, r"shows\sthe\sanomaly\swith\sseed\s\d")
+
     def test_the_readme_names_only_reproduced_bugs_that_the_findings_describe(self):
         caveats = {each["id"]: each for each in assize("list", "caveats", "--json")}
         readme = (PAGE.parents[1] / "README.md").read_text(encoding="utf-8")

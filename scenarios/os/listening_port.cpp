@@ -135,6 +135,15 @@ void ListeningPort::refuse() {
     if (!std::exchange(listens_, false)) return;
     set_socket_option(socket_, SOL_SOCKET, SO_REUSEADDR, 0);
     shutdown(socket_.get(), SHUT_RDWR);
+    SocketAddress local{};
+    socklen_t size = sizeof local;
+    if (getsockname(socket_.get(), &local.any, &size) != 0 || local.any.sa_family != AF_UNIX)
+        return;
+    // A Unix domain socket cannot listen again after a shutdown, so replace it.
+    const std::string file = local.file.sun_path;
+    socket_ = OwnedDescriptor();
+    socket_ = socket_for(local);
+    bind_socket(socket_, file.substr(0, file.rfind(':')), port_);
 }
 
 void ListeningPort::listen() {

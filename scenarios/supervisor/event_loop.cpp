@@ -42,6 +42,11 @@ void EventLoop::run_until(sim::Instant limit) {
     }
 }
 
+bool EventLoop::has_news() const {
+    pollfd any{.fd = epoll_.get(), .events = POLLIN, .revents = 0};
+    return poll(&any, 1, 0) > 0;
+}
+
 sim::Instant EventLoop::due() const {
     return origin_ + sim::Duration::nanoseconds(clock_.elapsed_ns()) - left_out_;
 }

@@ -29,6 +29,8 @@ public:
 
     /// Like Simulation::run_until(). In real time, it does not return before `limit` is due.
     void run_until(sim::Instant limit);
+    /// Returns true if a watched descriptor has changed since run_until() returned.
+    bool has_news() const;
     /// Returns the total real time that was skipped because of delays longer than kLagMax.
     sim::Duration left_out() const { return left_out_; }
 

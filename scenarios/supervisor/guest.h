@@ -71,6 +71,10 @@ struct Guest {
     int threads_started = 0;
     std::uint16_t ports_chosen = 0;
     std::int64_t bytes_mapped = 0;
+    std::int64_t connections = 0;
+    /// The number of calls since all threads last waited, and the time of the latest call.
+    std::int64_t calls_in_a_row = 0;
+    sim::Duration called_at = sim::Duration::zero();
     /// The simulated files that belong to real files, by device and inode.
     std::map<std::pair<dev_t, ino_t>, std::shared_ptr<sim::File>> files = {};
 

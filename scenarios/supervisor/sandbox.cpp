@@ -150,7 +150,7 @@ void isolate(Launch& launch) {
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, nullptr);
     prctl(PR_SET_TSC, PR_TSC_SIGSEGV);  // The instruction rdtsc would reveal the real time.
-    execve(launch.arguments.front(), launch.arguments.data(), launch.environment.data());
+    execvpe(launch.arguments.front(), launch.arguments.data(), launch.environment.data());
     std::array<char, 512> line;
     const auto end = fmt::format_to_n(line.data(), line.size(), "cannot start {}: {}\n",
                                       launch.arguments.front(), strerrordesc_np(errno));

@@ -22,7 +22,7 @@ inline constexpr const char* kMountFolder = "/srv";
 /// resource limits and memory layout are the same on every start and for every user. It has no
 /// network interface except the loopback interface.
 struct Sandbox {
-    /// The path of the program, which is not searched in PATH, and its arguments.
+    /// The program and its arguments. A name without a slash is searched in this process's PATH.
     std::vector<std::string> command;
     /// The whole environment, as entries of the form NAME=VALUE.
     std::vector<std::string> environment = {};

@@ -82,8 +82,11 @@ void Program::terminate() {
         running_->exit_status = 128 + SIGTERM;
         return end_process(*running_, running_->processes.front());
     }
-    const Process& program = *std::next(running_->processes.begin());
-    if (!program.has_ended) kill(program.id, SIGTERM);
+    const pid_t group = running_->processes.front().id;
+    for (const Process& each : running_->processes) {
+        if (!each.has_ended && each.id != group && getpgid(each.id) == group)
+            kill(each.id, SIGTERM);
+    }
     announce_signal(*running_);
 }
 

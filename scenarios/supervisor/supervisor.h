@@ -31,6 +31,12 @@ struct SupervisorOptions {
     /// The CPU time after which a thread that makes no system call lets other threads run. The run
     /// is then no longer repeatable.
     sim::Duration patience = sim::Duration::seconds(20);
+    /// The number of calls in a row that take no time and let no other thread run. The count starts
+    /// again when all threads of the program wait. The limit lets time pass in a busy loop.
+    std::int64_t free_calls = 0;
+    /// If true, the supervisor fills Supervisor::outside, keeps the programs from the machine's
+    /// Unix domain sockets, and labels their connections for program_at().
+    bool tracks_connections = false;
 };
 
 /// The state that the programs of one simulation share. While this object exists, the calling
@@ -47,6 +53,9 @@ public:
     CallLog calls;
     /// Sentences about everything that a program tried and that the supervisor does not support.
     std::set<std::string> unsupported;
+    /// The addresses and host names that a program tried to reach, and that no program serves.
+    std::set<std::string> outside;
+    std::set<std::string> socket_files;  // The Unix domain sockets that the programs have bound.
     /// False if real time has influenced the run. `unsupported` then has the reason.
     bool is_repeatable = true;
     sim::Duration cpu_time = sim::Duration::zero();  // Of the processes that have ended.
@@ -56,6 +65,10 @@ private:
     cpu_set_t processors_before_{};
     OwnedDescriptor claim_of_processor_;
 };
+
+/// Returns the name of the simulated process whose program opened an accepted connection.
+/// Requires: SupervisorOptions::tracks_connections is true.
+std::string program_at(int descriptor);
 
 /// A real program that runs inside a simulated process. Each of its threads is a fiber of that
 /// process, so only one thread runs at a time, and the simulation's seed determines their order.
@@ -72,7 +85,7 @@ public:
     /// returns or the fiber is killed, all descendants of the program have ended.
     /// Fails: start_sandbox() fails.
     sim::Result<int, std::string> run(sim::Fiber& fiber);
-    /// Sends SIGTERM to the program. Does nothing if it is not running.
+    /// Sends SIGTERM to the program's process group. Does nothing if it is not running.
     void terminate();
 
 private:

@@ -31,6 +31,7 @@ private:
     void spend_time();
     void on_call();
     void on_child(Stop stop);
+    void on_exec();
     int on_signal();
     void on_sleep();
     void on_exit();
@@ -53,11 +54,7 @@ void ThreadLoop::run() {
             case Stop::kSignal: signal = on_signal(); break;
             case Stop::kAsleep: on_sleep(); break;
             case Stop::kExit: on_exit(); break;
-            case Stop::kExec:
-                thread_.process.runs_program = thread_.process.has_called_exec = true;
-                guest_.changed.notify_all();
-                if (!install_clock_page(tracee_, guest_.entropy)) on_exit();
-                break;
+            case Stop::kExec: on_exec(); break;
             case Stop::kBusy:
                 guest_.supervisor.is_repeatable = false;
                 guest_.report("computed for so long without a system call that it was interrupted");
@@ -70,7 +67,12 @@ void ThreadLoop::run() {
 }
 
 void ThreadLoop::spend_time() {
-    const sim::Duration half = guest_.supervisor.options.call_cost / 2;
+    const SupervisorOptions& options = guest_.supervisor.options;
+    const sim::Duration now = fiber_.now().since_origin();
+    if (now - std::exchange(guest_.called_at, now) > options.call_cost * 2)
+        guest_.calls_in_a_row = 0;
+    if (++guest_.calls_in_a_row <= options.free_calls) return;
+    const sim::Duration half = options.call_cost / 2;
     fiber_.sleep(guest_.costs.between(half, half * 3));
 }
 
@@ -98,6 +100,18 @@ void ThreadLoop::on_child(Stop stop) {
     if (stop != Stop::kVfork) return;
     guest_.changed.wait_until(fiber_, sim::Deadline::never(),
                               [&] { return process.has_called_exec || process.has_ended; });
+}
+
+void ThreadLoop::on_exec() {
+    Process& process = thread_.process;
+    for (Thread& other : process.threads) {
+        if (&other == &thread_) continue;
+        other.tracee.reap();
+        other.woken.notify_all();
+    }
+    process.runs_program = process.has_called_exec = true;
+    guest_.changed.notify_all();
+    if (!install_clock_page(tracee_, guest_.entropy)) on_exit();
 }
 
 /// Returns the signal to deliver, or 0.

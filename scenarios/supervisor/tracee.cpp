@@ -67,12 +67,18 @@ Stop Tracee::step() {
 // restart a system call, so it must not depend on how busy the machine is.
 Stop Tracee::await_stop() {
     std::optional<std::int64_t> cpu_ns_at_first;
+    const pid_t awaited = std::exchange(expects_exec_, false) ? -1 : id_;
     while (id_ != 0) {
         int status = 0;
         mask_watchdog(SIG_UNBLOCK);
-        const int error = waitpid(id_, &status, __WALL) < 0 ? errno : 0;
+        const pid_t stopped = waitpid(awaited, &status, __WALL | __WNOTHREAD);
+        const int error = errno;
         mask_watchdog(SIG_BLOCK);
-        if (error == 0) return stop_of(status);
+        if (stopped == id_) return stop_of(status);
+        if (stopped > 0) {
+            ptrace(PTRACE_CONT, stopped, nullptr, nullptr);
+            continue;
+        }
         const std::string state =
             status_field(read_whole_file(proc("status")).value_or(""), "State");
         if (error != EINTR || state.starts_with('Z')) break;

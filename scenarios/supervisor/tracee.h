@@ -63,6 +63,9 @@ public:
     Stop step();
     /// Waits for a thread that is already running.
     Stop await_stop();
+    /// Lets the other threads of the process end during the next resume(). A call of exec kills
+    /// them, and then waits until their tracer has noticed.
+    void expect_exec() { expects_exec_ = true; }
     /// Lets a thread that is ending or was killed finish, and waits for it.
     /// Requires: If this is the first thread of its process, the others have been reaped.
     void reap();
@@ -104,6 +107,7 @@ private:
     sim::Duration patience_;
     int signal_ = 0;
     int message_ = 0;
+    bool expects_exec_ = false;
     Stop interruption_ = Stop::kNew;  // The meaning of the next PTRACE_EVENT_STOP.
 };
 

@@ -91,6 +91,8 @@ PLACES = [
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
       for rule in ("thread", "wall clock")
       for place in ("scenarios/tools/serve/http/", "scenarios/tools/serve/live/mailbox.cpp")),
+    ("thread", "scenarios/tools/serve/app/virtual_time_runner.",
+     "a thread has only one simulation, and the two threads take turns"),
     ("thread", "tests/bench/serve_report.cpp", "a page polls while a producer writes"),
     ("thread", "tests/bench/proxy_report.cpp", "a caller stands for a JVM beside the loop"),
     ("random", "scenarios/tools/serve/http/access.cpp", "the token must not follow from the seed"),

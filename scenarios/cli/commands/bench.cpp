@@ -7,9 +7,9 @@ void add_bench(Command& command) {
     auto& options = command.define("bench", run_bench, "Measure the speed of Assize itself");
     command.option("benchmark", "TEXT", options.benchmark,
                    "What to measure: kernel, cluster, checkers, timeline, hunt, serve, audit, "
-                   "scale, proxy or kafka (default: kernel)");
+                   "scale, proxy, kafka or virtual (default: kernel)");
     command.option("--out", "FILE", options.out, "Write to FILE instead of standard output");
-    std::string group = "Options of hunt and scale";
+    std::string group = "Options of hunt, scale and virtual";
     const auto pass_on = [&](const std::string& name, const char* type, const char* meaning) {
         const auto add = [&options, name](const std::string& value) {
             options.of_script.push_back(name + "=" + value);

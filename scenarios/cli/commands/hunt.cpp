@@ -41,6 +41,8 @@ void add_hunt(Command& command) {
         "NAME");
     add("--speed", options.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
         "N");
+    command.flag("--virtual-time", options.virtual_time,
+                 "Run COMMAND in virtual time, so that long faults are fast and failures repeat");
     command.option(
         "--on", "TARGET", options.on,
         "Search in a real Kafka. TARGET is a version, such as kafka:4.4.0, or kafka:FOLDER");

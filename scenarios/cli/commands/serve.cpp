@@ -27,6 +27,8 @@ void add_serve(Command& command) {
     command.flag("--open", options.opens_page, "Open the live page in a browser");
     command.option("--speed", "N", options.speed,
                    "Run the clock N times as fast as real time (default: 1)");
+    command.flag("--virtual-time", options.virtual_time,
+                 "Run COMMAND in virtual time, so that it never waits and the seed determines it");
     command.flag("--paused", options.starts_paused,
                  "Keep the clock stopped until you press Resume on the live page");
     command.option("--for", "TIME", options.length,

@@ -56,6 +56,7 @@ OwnedDescriptor Call::duplicate(std::int64_t descriptor) const {
 }
 
 std::int64_t Call::execute(std::initializer_list<Change> changes) {
+    if (memory.id() == 0) return -EINTR;  // The thread has ended while it waited.
     Registers changed = registers_;
     for (const Change& change : changes) changed.*kArgumentRegisters[change.index] = change.value;
     if (changes.size() > 0) memory.set_registers(changed);

@@ -90,6 +90,9 @@ const CallRow& row_of_call(std::int64_t number);
 
 /// Reports the call by name, and makes it fail with ENOSYS.
 Answer reject_call(Call& call);
+/// Returns true if Call::written is a DNS query on this socket, and adds its host name to
+/// Supervisor::outside.
+bool note_name_query(Call& call, const OwnedDescriptor& socket);
 /// Fills a buffer of the thread with bytes that follow from the seed, and returns their number.
 Answer give_random_bytes(Call& call, std::int64_t address, std::int64_t size);
 

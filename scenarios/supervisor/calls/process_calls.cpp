@@ -48,7 +48,11 @@ Answer send_signal(Call& call, std::size_t signal) {
 
 Answer start_other_program(Call& call) {
     if (call.thread.process.living_threads() == 1) return kExecute;
-    call.guest.report("called exec in a process with several threads, which is not supported");
+    if (call.memory.id() == call.thread.process.id) {
+        call.memory.expect_exec();
+        return kExecute;
+    }
+    call.guest.report("called exec in a thread other than its first, which is not supported");
     return -ENOSYS;
 }
 

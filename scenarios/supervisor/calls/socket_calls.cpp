@@ -24,6 +24,7 @@ namespace assize::scenarios::supervisor {
 namespace {
 
 constexpr std::uint16_t kFirstChosenPort = 32768;
+constexpr std::uint16_t kPortOfDns = 53;
 
 std::uint16_t choose_port(Guest& guest) {
     return static_cast<std::uint16_t>(kFirstChosenPort + ++guest.ports_chosen % 28000);
@@ -74,7 +75,44 @@ bool is_unix_socket(const OwnedDescriptor& socket) {
     return domain == AF_UNIX;
 }
 
+/// Returns the path in the address of a call of bind() or connect(), or an empty string.
+std::string socket_file_in(const Call& call) {
+    sockaddr_un address = call.memory.read<sockaddr_un>(call[1]);
+    if (address.sun_family != AF_UNIX) return "";
+    address.sun_path[std::clamp<int>(call.as_int(2) - 2, 0, sizeof address.sun_path - 1)] = '\0';
+    return address.sun_path;
+}
+
+/// Handles a call of connect() for a socket that does not stand for a TCP socket.
+Answer connect_other_socket(Call& call, const OwnedDescriptor& socket, const sockaddr_in& address) {
+    Supervisor& supervisor = call.guest.supervisor;
+    if (!supervisor.options.tracks_connections) return kExecute;
+    // Pretend that the name server can be reached, so that the program sends its query.
+    if (address.sin_family == AF_INET && ntohs(address.sin_port) == kPortOfDns)
+        return -serve::connect_socket(socket, "127.0.0.1", kPortOfDns);
+    const std::string file = socket_file_in(call);
+    const std::string seen = call.memory.proc(file.starts_with('/') ? "root" : "cwd/") + file;
+    if (file.empty() || supervisor.socket_files.contains(file) || access(seen.c_str(), F_OK) != 0)
+        return kExecute;
+    // The C library tries these services by itself, and does without them.
+    for (const char* optional : {"/var/run/nscd/", "/run/systemd/", "/var/lib/sss/", "/dev/log"}) {
+        if (file.starts_with(optional)) return -ECONNREFUSED;
+    }
+    supervisor.outside.insert(file);
+    return -ECONNREFUSED;
+}
+
+/// Binds a socket to an abstract address, which program_at() reads at the other end.
+void label_connection(Guest& guest, const OwnedDescriptor& socket) {
+    sockaddr_un name{.sun_family = AF_UNIX, .sun_path = {}};
+    fmt::format_to_n(name.sun_path + 1, sizeof name.sun_path - 2, "{}/{}", guest.name,
+                     ++guest.connections);
+    // This fails if the program has bound the socket itself. The connection then has no label.
+    static_cast<void>(bind(socket.get(), reinterpret_cast<sockaddr*>(&name), sizeof name));
+}
+
 Answer bind_to_file(Call& call) {
+    call.guest.supervisor.socket_files.insert(socket_file_in(call));
     const auto address = call.memory.read<sockaddr_in>(call[1]);
     const OwnedDescriptor socket = call.duplicate(call[0]);
     if (address.sin_family != AF_INET || !is_unix_socket(socket)) return kExecute;
@@ -82,16 +120,29 @@ Answer bind_to_file(Call& call) {
     std::uint16_t port = ntohs(address.sin_port);
     while (port == 0 || (address.sin_port == 0 && serve::is_listened_on(file, port)))
         port = choose_port(call.guest);
+    // Another program may have tried to connect before this one was ready.
+    call.guest.supervisor.outside.erase(fmt::format("127.0.0.1:{}", port));
     return -serve::bind_socket(socket, file, port);
 }
 
 Answer connect_to_file(Call& call) {
     const auto address = call.memory.read<sockaddr_in>(call[1]);
     const OwnedDescriptor socket = call.duplicate(call[0]);
-    if (address.sin_family != AF_INET || !is_unix_socket(socket)) return kExecute;
+    if (address.sin_family != AF_INET || !is_unix_socket(socket))
+        return connect_other_socket(call, socket, address);
     const std::uint16_t port = ntohs(address.sin_port);
     std::string file = file_of(call, address.sin_addr);
+    // The file of a socket remains when its listener has ended.
+    const auto was_bound = [&] {
+        return access(fmt::format("{}:{}", file, port).c_str(), F_OK) == 0;
+    };
+    const bool is_known = was_bound();
     if (!serve::is_listened_on(file, port)) file = file_of(call, in_addr{INADDR_ANY});
+    if (Supervisor& supervisor = call.guest.supervisor; supervisor.options.tracks_connections) {
+        if (!is_known && !was_bound())
+            supervisor.outside.insert(fmt::format("{}:{}", inet_ntoa(address.sin_addr), port));
+        label_connection(call.guest, socket);
+    }
     // The supervisor itself must not block if the listener's queue is full.
     const int flags = fcntl(socket.get(), F_GETFL);
     fcntl(socket.get(), F_SETFL, flags | O_NONBLOCK);
@@ -133,6 +184,30 @@ Answer get_option(Call& call) {
 }
 
 }  // namespace
+
+std::string program_at(int descriptor) {
+    sockaddr_un name{};
+    socklen_t size = sizeof name - 1;
+    getpeername(descriptor, reinterpret_cast<sockaddr*>(&name), &size);
+    const std::string label = name.sun_path + 1;
+    return label.substr(0, label.rfind('/'));
+}
+
+bool note_name_query(Call& call, const OwnedDescriptor& socket) {
+    constexpr std::size_t kHeaderBytes = 12;
+    sockaddr_in peer{};
+    socklen_t size = sizeof peer;
+    if (!call.guest.supervisor.options.tracks_connections) return false;
+    getpeername(socket.get(), reinterpret_cast<sockaddr*>(&peer), &size);
+    if (peer.sin_family != AF_INET || ntohs(peer.sin_port) != kPortOfDns) return false;
+    // Each part of the name follows a byte with its length.
+    std::string name = call.written.c_str() + std::min(kHeaderBytes, call.written.size());
+    for (std::size_t at = 0; at < name.size();)
+        at += 1u + static_cast<unsigned char>(std::exchange(name[at], '.'));
+    if (!name.empty() && !name.ends_with(".arpa"))
+        call.guest.supervisor.outside.insert(name.substr(1));
+    return true;
+}
 
 std::vector<CallRow> socket_calls() {
     return {

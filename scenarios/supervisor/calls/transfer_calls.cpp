@@ -94,6 +94,7 @@ Answer write_to(Call& call, const Transfer& transfer) {
     for (const Buffer& each : transfer.buffers)
         call.written += call.memory.read_bytes(each.address, static_cast<std::size_t>(each.size));
     const OpenFile file(call, call[0]);
+    if (S_ISSOCK(file.status.st_mode) && note_name_query(call, file.copy)) return -ECONNREFUSED;
     if (can_block(file, transfer)) return write_to_stream(call, file);
     if (!file.simulated) return kExecute;
     const int flags = fcntl(file.copy.get(), F_GETFL);

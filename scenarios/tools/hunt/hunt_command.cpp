@@ -271,6 +271,7 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
         serve.push_back("--speed=" + settings.speed);
         rest += " --speed " + for_shell(settings.speed);
     }
+    if (settings.virtual_time) rest += " " + serve.emplace_back("--virtual-time");
     if (settings.strict) serve.emplace_back("--strict");
     for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
@@ -356,6 +357,8 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
         return print_error(ExitCode::kUsage, "--screen needs --on or --clients");
     if (!settings.command.empty()) return run_application_hunt(settings, common);
     if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
+    if (settings.virtual_time)
+        return print_error(ExitCode::kUsage, "--virtual-time needs -- COMMAND");
     const std::unique_ptr<Ranks> ranks = settings.join_ranks();
     // Under MPI, the default is one shard and one worker, because the ranks share all seeds and
     // mpirun starts one rank for each core.

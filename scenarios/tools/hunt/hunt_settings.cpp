@@ -252,6 +252,7 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     if (settings.screen != HuntSettings::kUsualScreen)
         command += fmt::format(" --screen {}", settings.screen);
     if (!settings.speed.empty()) command += " --speed " + for_shell(settings.speed);
+    if (settings.virtual_time) command += " --virtual-time";
     // When hunting in a real application, include --budget in the command. The budget determines
     // the durations of the faults, so the same seed with another budget gives different plans.
     if (!settings.command.empty() && !settings.budget.empty())
@@ -312,7 +313,9 @@ std::optional<LoadError> take_open_plans(const PlanChoice& choice, HuntOptions& 
 std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options) {
     HuntLimits& limits = options.limits;
     std::int64_t workers = number_of_cores();
-    if (!settings.command.empty()) workers = std::min(workers * kSessionsOfCore, kSessionsUsual);
+    // Sessions in real time mostly wait, so several of them can share a core.
+    if (!settings.command.empty() && !settings.virtual_time)
+        workers = std::min(workers * kSessionsOfCore, kSessionsUsual);
     if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
     if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
     if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;

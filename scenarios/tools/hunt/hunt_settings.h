@@ -35,6 +35,7 @@ struct HuntSettings {
     bool strict = false;
     bool all_probes = false;
     bool no_shrink = false;
+    bool virtual_time = false;
     std::optional<std::string> on;
     std::optional<std::string> clients;
     bool compare = false;

@@ -17,8 +17,9 @@ namespace {
 
 namespace fs = std::filesystem;
 
-const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline", "hunt",
-                                           "serve",  "audit",   "scale",    "proxy",    "kafka"};
+const std::vector<std::string> kBenchmarks{"kernel", "cluster", "checkers", "timeline",
+                                           "hunt",   "serve",   "audit",    "scale",
+                                           "proxy",  "kafka",   "virtual"};
 
 // Finds a separate benchmark program. In a build tree it is next to this program, and in an
 // installation it is in libexec/assize.
@@ -52,7 +53,8 @@ ExitCode run_bench(const BenchOptions& options, const CommonOptions& common) {
         return print_error(ExitCode::kUsage,
                            unknown_word("benchmark", options.benchmark, kBenchmarks));
     }
-    const bool is_script = options.benchmark == "hunt" || options.benchmark == "scale";
+    const bool is_script = options.benchmark == "hunt" || options.benchmark == "scale" ||
+                           options.benchmark == "virtual";
     if (!is_script && !options.of_script.empty()) {
         return print_error(ExitCode::kUsage, fmt::format("`bench {}` does not take {}",
                                                          options.benchmark, options.of_script[0]));

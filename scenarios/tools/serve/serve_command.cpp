@@ -16,6 +16,7 @@
 #include "scenarios/format/units.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/tools/serve/app/virtual_time_runner.h"
 #include "scenarios/tools/serve/http/access.h"
 #include "scenarios/tools/serve/live/live_source.h"
 #include "scenarios/tools/serve/live/session_security.h"
@@ -78,6 +79,10 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
         return fmt::format("--security is '{}'; expected ssl, sasl_plaintext or sasl_ssl",
                            *options.security);
     }
+    if (options.virtual_time && options.command.empty()) return "--virtual-time needs -- COMMAND";
+    if (options.virtual_time &&
+        (options.speed != 1 || options.advertise || options.listen != ServeOptions().listen))
+        return "--speed, --listen and --advertise do not work with --virtual-time";
     if (!options.advertise) return std::nullopt;
     const std::string& host = *options.advertise;
     const bool is_name =
@@ -156,9 +161,16 @@ sim::Result<ServedPorts, LoadError> open_ports(const Plan& plan, const ServeOpti
                       fmt::format("--port is {}; {} brokers{} need ports above {}", options.port,
                                   brokers, servers > brokers ? " and ZooKeeper" : "", kPortMax)});
     }
+    if (options.virtual_time) {
+        const auto folder = serve::prepare_virtual_time();
+        if (!folder) return sim::Failure(LoadError{ExitCode::kNothingRan, folder.error()});
+        all.sockets = *folder;
+    }
+    const std::string address =
+        all.sockets ? (*all.sockets / options.listen).string() : options.listen;
     for (int i = 0; i < servers; ++i) {
         const auto number = static_cast<std::uint16_t>(options.port == 0 ? 0 : options.port + i);
-        auto port = serve::ListeningPort::open(options.listen, number);
+        auto port = serve::ListeningPort::open(address, number);
         if (!port) {
             return sim::Failure(LoadError{ExitCode::kCannotWrite,
                                           port.error() + " (use --port 0 to choose free ports)"});
@@ -234,6 +246,9 @@ sim::Result<Plan, LoadError> load_served_plan(PlanChoice choice, const ServeOpti
 
 ExitCode run_serve(ServeOptions options, const CommonOptions& common) {
     options.command = common.client_command;
+    // The application sees the ports, so they must be the same in each session. They are not the
+    // machine's ports.
+    if (options.virtual_time) options.port = ServeOptions().port;
     if (const auto wrong = check_serve_options(options))
         return print_error(ExitCode::kUsage, *wrong);
     auto choice = choice_of(options);

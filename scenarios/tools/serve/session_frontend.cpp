@@ -26,7 +26,7 @@ namespace assize::scenarios {
 
 namespace {
 
-/// A warning is printed if the command has sent no request after this much real time.
+/// A warning is printed if the command has sent no request after this much time.
 constexpr sim::Duration kSilenceOfCommand = sim::Duration::seconds(30);
 /// After SIGTERM, the application normally has as long as its configured timeout to exit. This
 /// constant is the upper limit for that time, and equals the default of Kubernetes.
@@ -67,9 +67,10 @@ void SessionFrontend::on_ready(const serve::RealClients& clients, const serve::L
         publish_addresses();
         start_command();
     }
-    if (!app_) return;
+    if (!processes_) return;
+    if (!clients.application()) return processes_->follow(1, {.is_signalled = is_signalled_});
     watch_.emplace(clients, source);
-    app_->adopt(*clients.application());
+    processes_->adopt(*clients.application());
 }
 
 void SessionFrontend::publish_addresses() {
@@ -94,16 +95,21 @@ void SessionFrontend::start_command() {
         file_error_ = fmt::format("cannot make an empty folder {}", app_folder_.string());
     report_.emplace(path_.parent_path() / kAppReportFile);
     if (!report_->is_open()) file_error_ = fmt::format("cannot write {}", report_->path().string());
-    const ChildOptions how{
-        .output = common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared,
-        .environment = {{"ASSIZE_COPY", "1"},
-                        {"ASSIZE_REPORT", report_->path().string()},
-                        {"ASSIZE_APP_DIR", app_folder_.string()}}};
-    if (clients_->application()) {
-        app_.emplace(options_.command, how, [this](const std::string& line) { say_now(line); });
-    } else if (const auto started = child_.start(options_.command, how); !started) {
-        command_failure_ = serve::failure_to_start(options_.command.front(), started.error());
+    const serve::CommandSetup setup{
+        options_.command, app_folder_, report_->path(),
+        common_.json ? StandardOutput::kToStandardError : StandardOutput::kShared};
+    const World& world = clients_->world();
+    if (options_.sockets) {
+        auto runner = std::make_unique<serve::VirtualTimeRunner>(
+            setup, options_.sockets, world.plan().seed, world.simulation().now().since_origin());
+        in_virtual_time_ = runner.get();
+        runner_ = std::move(runner);
+    } else {
+        runner_ = std::make_unique<serve::RealTimeRunner>(setup);
     }
+    std::function<void(const std::string&)> tell;
+    if (clients_->application()) tell = [this](const std::string& line) { say_now(line); };
+    processes_.emplace(*runner_, options_.command.front(), tell);
 }
 
 void SessionFrontend::publish_control() {
@@ -114,8 +120,10 @@ void SessionFrontend::publish_control() {
     // in the log of a CI job.
     const bool shows_token =
         options_.command.empty() || isatty(common_.json ? STDERR_FILENO : STDOUT_FILENO) == 1;
-    say("The live page: " +
-        (shows_token ? page : options_.url + "/ (your command has the token in ASSIZE_TOKEN)"));
+    if (shows_token || !options_.sockets) {
+        say("The live page: " +
+            (shows_token ? page : options_.url + "/ (your command has the token in ASSIZE_TOKEN)"));
+    }
     if (options_.opens_page) {
         auto link = open_in_browser(page);
         if (link) page_link_ = std::move(*link);
@@ -169,13 +177,16 @@ void SessionFrontend::on_refused(const std::string& line) {
 // --- The command and its end.
 
 std::vector<serve::Input> SessionFrontend::poll() {
-    if (!app_) return {};
+    for (const std::string& each : obstacles()) {
+        if (printed_obstacles_.insert(each).second) print_error(ExitCode::kUndecided, each);
+    }
+    if (!watch_) return {};
     const serve::Application& app = *clients_->application();
     const bool is_asked = is_stopping();
     const sim::Duration grace =
         std::clamp(clients_->world().plan().app->timeout, serve::kCommandGrace, kLongestGrace);
     std::vector<serve::Input> inputs =
-        app_->take_exits(app, is_asked ? serve::kCommandGrace : grace);
+        processes_->take_exits(is_asked ? serve::kCommandGrace : grace);
     if (!inputs.empty() || app.end()) return inputs;
     if (is_asked) {
         note_interruption();
@@ -192,50 +203,48 @@ std::vector<serve::Input> SessionFrontend::take_report(bool has_ended) {
 }
 
 void SessionFrontend::on_turn() {
-    if (app_) app_->follow(*clients_->application());
+    if (watch_) processes_->follow(*clients_->application());
 }
 
 bool SessionFrontend::is_over() {
-    const auto elapsed = sim::Duration::nanoseconds(clock_->elapsed_ns());
-    if (options_.command.empty()) return is_asked_to_end(elapsed);
+    if (options_.command.empty()) return is_stopping();
     has_warned_ = has_warned_ || clients_->requests() > 0;
-    if (elapsed > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
+    if (elapsed() > kSilenceOfCommand && !std::exchange(has_warned_, true)) {
         say_now(options_.command.front() +
                 " has sent no request so far; does it use KAFKA_BOOTSTRAP_SERVERS?");
     }
-    return app_ ? is_app_over() : is_command_over(elapsed);
+    return watch_ ? is_app_over() : is_command_over();
 }
 
 bool SessionFrontend::is_app_over() {
     const serve::Application& app = *clients_->application();
     if (!app.end() || std::ranges::any_of(app.copies(), &serve::AppCopy::runs)) return false;
-    if (app_->forced_stop()) command_failure_ = app_->forced_stop();
-    if (app.end()->reason == model::AppEnd::kFailed && app_->last_error())
-        command_failure_ = app_->last_error();
+    if (processes_->forced_stop()) command_failure_ = processes_->forced_stop();
+    if (app.end()->reason == model::AppEnd::kFailed && processes_->last_error())
+        command_failure_ = processes_->last_error();
     return true;
 }
 
-bool SessionFrontend::is_command_over(sim::Duration elapsed) {
-    const std::string& program = options_.command.front();
-    const std::optional<int> status = child_.exit_status();
-    if (stopping_since_) {
-        if (!status && elapsed - *stopping_since_ > serve::kCommandGrace) {
-            command_failure_ = serve::failure_to_stop(program, serve::kCommandGrace);
-            child_.signal(SIGKILL);
-        }
-        return status.has_value();
-    }
-    if (command_failure_ || status == 0) return true;
-    if (status) {
-        command_failure_ = {*status, fmt::format("{} failed with exit code {}", program, *status)};
+bool SessionFrontend::is_command_over() {
+    if (!processes_->take_exits(serve::kCommandGrace).empty()) {
+        if (processes_->forced_stop()) command_failure_ = processes_->forced_stop();
+        if (processes_->last_error()) command_failure_ = processes_->last_error();
         return true;
     }
-    if (is_asked_to_end(elapsed)) {
+    if (is_stopping() && !std::exchange(is_signalled_, true)) {
         note_interruption();
-        stopping_since_ = elapsed;
-        child_.signal(SIGTERM);
+        processes_->follow(1, {.is_signalled = true});
     }
     return false;
+}
+
+sim::Duration SessionFrontend::elapsed() const {
+    if (runner_) return runner_->elapsed();
+    return sim::Duration::nanoseconds(clock_ ? clock_->elapsed_ns() : 0);
+}
+
+std::vector<std::string> SessionFrontend::obstacles() const {
+    return in_virtual_time_ ? in_virtual_time_->obstacles() : std::vector<std::string>();
 }
 
 void SessionFrontend::note_interruption() {
@@ -248,14 +257,14 @@ void SessionFrontend::note_interruption() {
                         options_.command.front() + " was stopped before it had finished"};
 }
 
-bool SessionFrontend::is_asked_to_end(sim::Duration elapsed) const {
+bool SessionFrontend::is_stopping() const {
     pollfd input{.fd = STDIN_FILENO, .events = POLLRDHUP, .revents = 0};
     if (options_.ends_with_input && ::poll(&input, 1, 0) > 0) return true;
     // End the session if the recording cannot be written. The application's report file is on the
     // same disk, and the application cannot be judged without that file.
-    if (file_error_ && app_) return true;
+    if (file_error_ && watch_) return true;
     return LimitGuard::is_at_limit() || InterruptGuard::is_interrupt_requested() ||
-           (options_.length && elapsed >= *options_.length);
+           (options_.length && elapsed() >= *options_.length);
 }
 
 /// Writes and flushes immediately, so that the session can be replayed even if Assize crashes.

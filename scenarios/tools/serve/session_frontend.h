@@ -6,6 +6,7 @@
 #include <filesystem>
 #include <fstream>
 #include <map>
+#include <memory>
 #include <optional>
 #include <set>
 #include <string>
@@ -16,9 +17,9 @@
 #include "scenarios/console/common_options.h"
 #include "scenarios/os/private_folder.h"
 #include "scenarios/os/stopwatch.h"
-#include "scenarios/os/subprocess.h"
 #include "scenarios/tools/serve/app/app_processes.h"
 #include "scenarios/tools/serve/app/app_watch.h"
+#include "scenarios/tools/serve/app/virtual_time_runner.h"
 #include "scenarios/tools/serve/gateway/session_inputs.h"
 #include "scenarios/tools/serve/live/report_file.h"
 #include "sim/trace.h"
@@ -35,9 +36,11 @@ struct SessionFrontendOptions {
     bool opens_page;
     /// The user's command. Empty if the user starts the clients separately.
     std::vector<std::string> command;
-    std::optional<sim::Duration> length;  // The maximum length of the session, in real time.
+    std::optional<sim::Duration> length;  // The maximum length of the session.
     /// If true, the session ends when standard input is a pipe whose writer has closed it.
     bool ends_with_input;
+    /// The result of prepare_virtual_time(), or null if the command runs in real time.
+    PrivateFolder sockets;
 };
 
 /// The user-facing part of an `assize serve` session. It prints the address and the faults, runs
@@ -57,13 +60,19 @@ public:
     void on_ready(const serve::RealClients& clients, const serve::LiveSource& source);
     std::vector<serve::Input> poll();
     void on_turn();
-    std::uint8_t copy_at(int descriptor) const { return app_ ? app_->copy_at(descriptor) : 0; }
+    std::uint8_t copy_at(int descriptor) const { return watch_ ? runner_->copy_at(descriptor) : 0; }
     void record(const serve::Input& input) { write(to_bytes(input)); }
     bool is_over();
     std::vector<serve::Input> take_report(bool has_ended);
-    bool is_stopping() const {
-        return is_asked_to_end(sim::Duration::nanoseconds(clock_->elapsed_ns()));
+    bool is_stopping() const;
+    sim::Duration run_command(std::span<pollfd> descriptors, sim::Duration most) {
+        return in_virtual_time_->run(descriptors, most);
     }
+
+    /// Returns the time since the first cluster became ready, on the clock of the command.
+    sim::Duration elapsed() const;
+    /// See VirtualTimeRunner::obstacles(). The list is empty in real time.
+    std::vector<std::string> obstacles() const;
 
     /// Prints a line for the user, unless the output is quiet.
     void say(std::string_view line) const;
@@ -85,11 +94,10 @@ private:
     void publish_control();
     void start_command();
     void say_now(const std::string& what) const;
-    bool is_command_over(sim::Duration elapsed);
+    bool is_command_over();
     bool is_app_over();
     void note_interruption();
     std::FILE* stream() const { return common_.json ? stderr : stdout; }
-    bool is_asked_to_end(sim::Duration elapsed) const;
     void write(const std::vector<std::byte>& bytes);
 
     const SessionFrontendOptions options_;
@@ -105,14 +113,15 @@ private:
     const serve::RealClients* clients_ = nullptr;  // The clients of the current cluster.
     std::filesystem::path app_folder_;
     std::optional<serve::ReportFile> report_;
-    ChildProcess child_;  // The process of the user's command, if the plan has no [app] table.
-    /// The instances of the user's command, if the plan has an [app] table.
-    std::optional<serve::AppProcesses> app_;
-    std::optional<serve::AppWatch> watch_;
+    std::unique_ptr<serve::CommandRunner> runner_;         // Null if there is no command.
+    serve::VirtualTimeRunner* in_virtual_time_ = nullptr;  // The same object, or null.
+    std::set<std::string> printed_obstacles_;
+    std::optional<serve::AppProcesses> processes_;
+    std::optional<serve::AppWatch> watch_;  // Set if the plan has an [app] table.
     bool has_warned_ = false;  // True once we have warned that the command has sent no request.
     bool was_interrupted_ = false;
     std::optional<serve::CommandFailure> command_failure_;
-    std::optional<sim::Duration> stopping_since_;
+    bool is_signalled_ = false;  // True once a command without [app] has got SIGTERM.
 };
 
 }  // namespace assize::scenarios

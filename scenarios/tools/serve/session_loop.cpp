@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string_view>
 #include <utility>
 
@@ -53,6 +54,7 @@ private:
     sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
     serve::SocketSecurity with_messages(serve::SocketSecurity security);
     serve::LiveSourceOptions source_options();
+    std::string command_to_repeat(const std::string& plan_file) const;
     void amend(RunResult& result);
     void expect_as_test_states(checkers::Verdict& verdict);
     std::string page_for_test(std::string page) const;
@@ -104,7 +106,8 @@ SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
                 .opens_page = options.opens_page,
                 .command = options.command,
                 .length = format::read_duration(options.length.value_or("")),
-                .ends_with_input = options.ends_with_input},
+                .ends_with_input = options.ends_with_input,
+                .sockets = open.sockets},
                common),
       source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
               source_options()) {
@@ -124,6 +127,9 @@ serve::LiveSourceOptions SessionLoop::source_options() {
         steering_.begin(plan_, *clients_);
         session_.on_ready(*clients_, source_);
     };
+    serve::RunClients run_clients;
+    if (options_.virtual_time)
+        run_clients = std::bind_front(&SessionFrontend::run_command, &session_);
     return {.speed = options_.speed,
             .starts_paused = options_.starts_paused,
             .on_ready = on_ready,
@@ -138,7 +144,8 @@ serve::LiveSourceOptions SessionLoop::source_options() {
             .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
             .take_report = [this](bool is_over) { return session_.take_report(is_over); },
             .record = [this](const serve::Input& input) { session_.record(input); },
-            .on_jobs = &LimitGuard::set_paused};
+            .on_jobs = &LimitGuard::set_paused,
+            .run_clients = run_clients};
 }
 
 ExitCode SessionLoop::serve_all() {
@@ -157,6 +164,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     // The name includes the port, so that simultaneous sessions use different folders.
     std::string name =
         fmt::format("{}-port{}", run_name(plan_.scenario, plan_.seed), header_.ports.front());
+    if (options_.virtual_time) name = run_name(plan_.scenario, plan_.seed) + "-virtual";
     if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
     auto folder = RunFolder::create(options_.out, name);
     if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
@@ -170,7 +178,9 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
 
     reproduce_ = "assize replay " + for_shell(folder->path().string()) +
                  policy_options(options_.caveats, options_.strict);
-    header_.date_shift = date_shift_of_now() - boot_time_;
+    if (options_.virtual_time) reproduce_ = command_to_repeat(folder->path_of(kPlanFile));
+    header_.date_shift =
+        options_.virtual_time ? session_.elapsed() : date_shift_of_now() - boot_time_;
     session_.open(folder->path_of(kSessionFile), header_);
     clients_.emplace(header_, source_, serve::SendList::kWhileShort);
     const auto is_brief = [this](const RunResult& result) {
@@ -203,6 +213,18 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
     return report(*folder, live_run, phases);
 }
 
+/// Returns the command that repeats a session in virtual time, with the application.
+std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
+    std::string words = "assize serve " + for_shell(plan_file) + " --virtual-time" +
+                        policy_options(options_.caveats, options_.strict);
+    if (options_.traffic) words += " --traffic";
+    if (options_.length) words += " --for " + for_shell(*options_.length);
+    if (options_.stuck_after) words += " --stuck-after " + for_shell(*options_.stuck_after);
+    words += " --";
+    for (const std::string& each : options_.command) words += " " + for_shell(each);
+    return words;
+}
+
 /// Adjusts the verdict of a cluster with information that only the session has.
 void SessionLoop::amend(RunResult& result) {
     checkers::Verdict& verdict = result.verdict;
@@ -222,6 +244,7 @@ void SessionLoop::amend(RunResult& result) {
     // Do not report missing checks for a test. A test has its own assertions, and often has no
     // scenario file to which a check could be added.
     if (is_of_test && !plan_.app) verdict.missing_checks.clear();
+    for (const std::string& each : session_.obstacles()) verdict.unknowns.push_back(each);
     if (source_.is_resetting() || options_.command.empty()) return;
     if (session_.was_interrupted()) verdict.unknowns.emplace_back("the session was interrupted");
     if (!has_run()) verdict.unknowns.push_back(options_.command.front() + " sent no request");
@@ -347,6 +370,11 @@ ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security,
     if (!served) return print_error(ExitCode::kBadInput, served.error());
     auto config = security.write_client_config(open.bootstrap_servers);
     if (!config) return print_error(ExitCode::kCannotWrite, config.error());
+    if (*config && options.virtual_time) {
+        return print_error(ExitCode::kUsage,
+                           "--virtual-time does not support TLS or SASL, because their keys and "
+                           "nonces differ in each session; use real time");
+    }
     return SessionLoop(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
                        options, common)
         .serve_all();

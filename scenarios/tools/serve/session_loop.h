@@ -6,6 +6,7 @@
 
 #include "scenarios/console/common_options.h"
 #include "scenarios/os/listening_port.h"
+#include "scenarios/os/private_folder.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/tools/run/limits.h"
 #include "scenarios/tools/run/load_plan.h"
@@ -28,6 +29,7 @@ struct ServeOptions : PlanOptions {
     std::optional<std::string> advertise = std::nullopt;
     std::optional<std::string> security = std::nullopt;
     bool traffic = false;
+    bool virtual_time = false;
     std::vector<std::string> command = {};
     Limits limits = {};  // The limits apply to each cluster separately.
 };
@@ -41,6 +43,8 @@ struct ServedPorts {
     std::optional<serve::ListeningPort> http = std::nullopt;
     std::string url = {};
     std::string token = {};
+    /// In virtual time, the folder in which `ports` are files. Otherwise null.
+    PrivateFolder sockets = {};
 };
 
 /// Runs `assize serve`. Reads the plan, opens the ports, and calls serve_session().

@@ -84,7 +84,7 @@ class CommandLine(unittest.TestCase):
             ["bench", "krenel"],
             "unknown benchmark 'krenel' (did you mean kernel?); "
             "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale, "
-            "proxy, kafka")
+            "proxy, kafka, virtual")
 
     def test_a_word_unlike_any_other_is_refused(self):
         self.assert_refused(["launch"],
@@ -95,7 +95,7 @@ class CommandLine(unittest.TestCase):
             ["bench", "x"],
             "unknown benchmark 'x'; "
             "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale, "
-            "proxy, kafka")
+            "proxy, kafka, virtual")
 
     def test_too_little_or_too_much_is_refused(self):
         self.assert_refused(

@@ -1,15 +1,14 @@
 #pragma once
 
 #include <cstdint>
-#include <deque>
 #include <functional>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
 
-#include "scenarios/os/stopwatch.h"
-#include "scenarios/os/subprocess.h"
 #include "scenarios/tools/serve/app/application.h"
+#include "scenarios/tools/serve/app/command_runner.h"
 
 namespace assize::scenarios::serve {
 
@@ -19,21 +18,29 @@ struct CommandFailure {
     std::string what;
 };
 
-/// The real time between SIGTERM and SIGKILL when the user ends a session.
+/// The time between SIGTERM and SIGKILL when the user ends a session.
 inline constexpr sim::Duration kCommandGrace = sim::Duration::seconds(5);
 
-CommandFailure failure_to_start(const std::string& program, const std::string& error);
-CommandFailure failure_to_stop(const std::string& program, sim::Duration grace);
+/// The state that a real process should have.
+struct WantedState {
+    /// The process is started again whenever this number changes.
+    sim::IncarnationId incarnation{0};
+    bool runs = true;
+    bool is_paused = false;
+    bool is_signalled = false;  // True if the process should get SIGTERM.
+    bool is_last = true;        // True if the process will not be started again.
+};
 
-/// The real processes that run the copies (instances) of the user's application. Each real process
-/// mirrors the state of a simulated process (see AppCopy). The real processes can outlive a
-/// cluster.
+/// The real processes that run the copies (instances) of the user's command. If the plan has an
+/// [app] table, each real process mirrors the state of a simulated process (see AppCopy). Otherwise
+/// there is one copy. The real processes can outlive a cluster.
 class AppProcesses {
 public:
-    /// `say` prints a line for the user.
-    AppProcesses(std::vector<std::string> command, ChildOptions options,
+    /// `say` prints a line for the user. If it is null, the messages do not name the copies.
+    /// Requires: `runner` outlives this object.
+    AppProcesses(CommandRunner& runner, std::string program,
                  std::function<void(const std::string&)> say)
-        : command_(std::move(command)), options_(std::move(options)), say_(std::move(say)) {}
+        : runner_(runner), program_(std::move(program)), say_(std::move(say)) {}
 
     /// After a cluster reset, assigns the real processes that are still running to the application
     /// instances of the new cluster.
@@ -41,12 +48,10 @@ public:
     /// Starts and signals the real processes, so that they match the simulated processes. Called
     /// before the clients receive any output of the simulation.
     void follow(const Application& app);
+    void follow(std::uint8_t copy, const WantedState& wanted);
     /// Kills each process that has ignored SIGTERM for longer than `grace`. Then returns a kAppExit
     /// input for each process that has exited since the last call.
-    std::vector<Input> take_exits(const Application& app, sim::Duration grace);
-    /// Returns the number of the application instance that opened the connection, or 0 if another
-    /// program opened it.
-    std::uint8_t copy_at(int descriptor) const;
+    std::vector<Input> take_exits(sim::Duration grace);
 
     /// last_error() returns the most recent process exit that had an error, unless our own
     /// signal caused the exit. Application::end() tells whether that exit ended the test.
@@ -57,22 +62,22 @@ public:
 
 private:
     struct RealCopy {
-        std::optional<ChildProcess> child;
         std::optional<sim::IncarnationId> incarnation;
         std::string start_error;
+        bool has_run = false;
         bool runs = false;
         bool is_stopped = false;  // True while SIGSTOP has paused the process.
-        std::optional<Stopwatch> since_signal;
-        /// The process that opened the last connection of this application instance. The process id
-        /// is cached to avoid a search of all processes.
-        mutable pid_t last_client = 0;
+        bool is_last = false;
+        std::optional<sim::Duration> signalled_at = std::nullopt;  // See CommandRunner::elapsed().
     };
-    void start(RealCopy& real, const AppCopy& copy);
+    void say(const std::string& line) const {
+        if (say_) say_(line);
+    }
 
-    const std::vector<std::string> command_;
-    ChildOptions options_;
+    CommandRunner& runner_;
+    const std::string program_;
     const std::function<void(const std::string&)> say_;
-    std::deque<RealCopy> copies_;
+    std::map<std::uint8_t, RealCopy> copies_;
     std::optional<CommandFailure> last_error_;
     std::optional<CommandFailure> forced_stop_;
 };

@@ -50,7 +50,7 @@ void LiveSource::on_ready(Gateway& gateway) {
 
 void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     sim::Simulation& simulation = gateway.simulation();
-    limit_lag(simulation.now());
+    if (!options_.run_clients) limit_lag(simulation.now());
 
     if (has_to_end(simulation.now())) {
         // Poll once more, because some connections may just have been closed.
@@ -64,7 +64,11 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
     }
     const Stopwatch call;
     bool has_polled = false;
-    while (simulation.now() < limit && call.elapsed_ns() < kCallMax.nanoseconds()) {
+    const auto has_time = [&] {
+        return (options_.run_clients && !pace_.is_paused) ||
+               call.elapsed_ns() < kCallMax.nanoseconds();
+    };
+    while (simulation.now() < limit && has_time()) {
         has_entered_ = false;
         for (Input& input : options_.take_report(false)) enter(std::move(input));
         for (Input& input : sockets_.take_inputs()) enter(std::move(input));
@@ -76,10 +80,7 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
         options_.on_jobs(false);
         if (!has_entered_) {
             if (is_resetting_) return;
-            const sim::Instant next = std::min(simulation.scheduler().next_time(), limit);
-            const sim::Duration idle =
-                pace_.is_paused ? kCallMax : scaled_by(next - due(), 1 / pace_.speed);
-            sockets_.wait(gateway, mailbox_.descriptor(), std::min(idle, kCallMax));
+            await_inputs(gateway, limit);
             if (pace_.is_paused) continue;
         }
         simulation.run_until(std::clamp(due(), simulation.now() + 1_ns, limit));
@@ -87,6 +88,22 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
         sockets_.deliver(gateway);
         turns_ += 1;
     }
+}
+
+/// Lets the clients' time pass until there is an input, or until the next event or `limit` is due.
+void LiveSource::await_inputs(const Gateway& gateway, sim::Instant limit) {
+    if (pace_.is_paused) return sockets_.wait(gateway, mailbox_.descriptor(), kCallMax);
+    const sim::Duration idle =
+        std::min(gateway.simulation().scheduler().next_time(), limit) - due();
+    if (!options_.run_clients) {
+        return sockets_.wait(gateway, mailbox_.descriptor(),
+                             std::min(scaled_by(idle, 1 / pace_.speed), kCallMax));
+    }
+    sockets_.wait(gateway, mailbox_.descriptor(), idle, [this](auto descriptors, auto most) {
+        const sim::Duration passed = options_.run_clients(descriptors, most);
+        origin_ = origin_ + passed;
+        return passed;
+    });
 }
 
 void LiveSource::enter(Input input) {
@@ -97,6 +114,7 @@ void LiveSource::enter(Input input) {
 }
 
 void LiveSource::set_pace(ClockPace pace) {
+    if (options_.run_clients) pace.speed = 1;
     pace_ = pace;
     speed_most_ = std::max(speed_most_, pace.speed);
     clock_ = Stopwatch();
@@ -127,7 +145,7 @@ sim::Duration LiveSource::patience() const {
 }
 
 sim::Instant LiveSource::due() const {
-    if (pace_.is_paused) return origin_;
+    if (pace_.is_paused || options_.run_clients) return origin_;
     return origin_ + scaled_by(sim::Duration::nanoseconds(clock_.elapsed_ns()), pace_.speed);
 }
 

@@ -49,6 +49,9 @@ struct LiveSourceOptions {
     /// Called with true before the mailbox jobs run, and with false afterwards. The session uses
     /// this callback to pause the detection of stuck runs, because the jobs can take a long time.
     std::function<void(bool)> on_jobs;
+    /// If this is set, the clients run in virtual time. The simulation then keeps in step with
+    /// their clock instead of the wall clock, and nothing depends on real time.
+    RunClients run_clients = nullptr;
 };
 
 /// Provides inputs from real sockets and from mailbox jobs, and keeps virtual time in step with the
@@ -63,7 +66,7 @@ public:
 
     void on_ready(Gateway& gateway) override;
     void on_end() override { options_.on_end(); }
-    /// Returns after at most 10 ms of real time, also while the clock is paused.
+    /// Returns after at most 10 ms of real time, unless the clients are running in virtual time.
     void run_until(Gateway& gateway, sim::Instant limit) override;
     /// Returns true after reset() was called, until the next cluster is ready.
     bool is_resetting() const { return is_resetting_; }
@@ -94,6 +97,7 @@ public:
 private:
     /// Returns the virtual time that corresponds to the wall clock.
     sim::Instant due() const;
+    void await_inputs(const Gateway& gateway, sim::Instant limit);
     void limit_lag(sim::Instant now);
     bool has_to_end(sim::Instant now);
 

@@ -55,15 +55,18 @@ Sockets::Sockets(std::vector<ListeningPort> ports, SocketSecurity security,
     security_.ports.resize(ports_.size());
 }
 
-void Sockets::wait(const Gateway& gateway, int other, sim::Duration timeout) {
+void Sockets::wait(const Gateway& gateway, int other, sim::Duration timeout,
+                   const RunClients& run_clients) {
     constexpr std::int64_t kNsPerSecond = 1'000'000'000;
     collect(gateway);
     const bool has_inputs = !inputs_.empty();
     std::vector<pollfd> polled;
     for (const auto& [id, client] : clients_) polled.push_back(client.socket.interest());
     for (const ListeningPort& port : ports_) polled.push_back({port.descriptor(), POLLIN, 0});
+    std::int64_t ns = has_inputs ? 0 : std::max<std::int64_t>(timeout.nanoseconds(), 0);
+    // This call does not watch `other`, which becomes readable at a moment of real time.
+    if (run_clients) run_clients(polled, sim::Duration::nanoseconds(std::exchange(ns, 0)));
     polled.push_back({other, POLLIN, 0});
-    const std::int64_t ns = has_inputs ? 0 : std::max<std::int64_t>(timeout.nanoseconds(), 0);
     const timespec limit{.tv_sec = ns / kNsPerSecond, .tv_nsec = ns % kNsPerSecond};
     if (ppoll(polled.data(), polled.size(), &limit, nullptr) <= 0) return;
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -34,6 +35,10 @@ struct SocketSecurity {
     std::function<void(const std::string&)> on_refused = [](const std::string&) {};
 };
 
+/// Runs clients in virtual time until one of the descriptors is ready, but at most for the given
+/// time. Returns the time that has passed.
+using RunClients = std::function<sim::Duration(std::span<pollfd>, sim::Duration)>;
+
 /// The real ports and connections of a session. Turns incoming traffic into inputs for the gateway,
 /// and sends the gateway's outputs to the clients. Limits the number of connections and their
 /// memory.
@@ -49,8 +54,9 @@ public:
             std::function<std::uint8_t(int)> copy_at);
 
     /// Waits until there is an input or the descriptor `other` is readable. Waits for at most
-    /// `timeout` of real time.
-    void wait(const Gateway& gateway, int other, sim::Duration timeout);
+    /// `timeout` of real time. If `run_clients` is set, calls it instead of waiting.
+    void wait(const Gateway& gateway, int other, sim::Duration timeout,
+              const RunClients& run_clients = nullptr);
     /// Returns the inputs since the last call.
     std::vector<Input> take_inputs() { return std::exchange(inputs_, {}); }
     /// Sends the gateway's outputs to the clients. Also opens or closes each real port, so that it

@@ -1,0 +1,104 @@
+#!/usr/bin/env python3
+"""`assize serve --virtual-time` and `assize hunt --virtual-time`, with Debian's packages."""
+
+import json
+import shlex
+import socket
+import unittest
+
+from serving import DEBIAN_PYTHON, EXAMPLES, assize, go_program
+from virtual_sessions import BILLING, VirtualSessions
+
+ADVICE = "; run it in real time, without --virtual-time"
+ASYNC_CLIENT = """
+import asyncio, os, struct, time
+async def ask(address):
+    await asyncio.sleep(300)
+    reader, writer = await asyncio.open_connection(*address.split(":"))
+    writer.write(struct.pack(">ihhih", 10, 18, 0, 7, -1))  # ApiVersions
+    return struct.unpack(">ii", await reader.readexactly(8))[1]
+async def main():
+    start = time.monotonic()
+    numbers = await asyncio.gather(*map(ask, os.environ["KAFKA_BOOTSTRAP_SERVERS"].split(",")))
+    print(numbers, int(time.monotonic() - start))
+asyncio.run(main())
+"""
+
+
+class VirtualTimeTest(VirtualSessions):
+    def test_a_failure_of_a_python_program_repeats_even_with_more_logging(self):
+        verdict = self.assert_repeats(1, DEBIAN_PYTHON, BILLING / "billing.py")
+        source = (BILLING / "billing.py").read_text().replace(
+            "        consumer.commit", "        print('got', time.time(), 'x' * 999)\n"
+            "        consumer.commit")
+        (self.folder / "logs.py").write_text(source)
+        again, output = self.session(1, BILLING / "scenario.toml", "--virtual-time", "--",
+                                     DEBIAN_PYTHON, self.folder / "logs.py", 45_000)
+        self.assertIn("got", output)
+        self.assertEqual(again["trace_hash"], verdict["trace_hash"])
+
+    def test_a_failure_of_a_go_program_repeats(self):
+        self.assert_repeats(1, go_program(BILLING / "billing.go", self.folder))
+
+    def test_asyncio_waits_on_the_virtual_clock(self):
+        self.assertEqual(self.python(0, ASYNC_CLIENT)[1], "[7, 7, 7] 300\n")
+
+    def test_a_broker_refuses_connections_only_while_it_is_down(self):
+        crash = self.scenario('[[fault]]\nat = "1s"\ncrash = "broker-1"\nfor = "10s"\n')
+        _, output = self.python(0, """
+import socket, time
+for pause in 5, 60:
+    time.sleep(pause)
+    print(socket.socket().connect_ex(("127.0.0.1", 9092)))
+""" + ASYNC_CLIENT, crash)
+        self.assertEqual(output.split()[:2], ["111", "0"])
+
+    def test_a_program_with_threads_can_replace_itself(self):
+        _, output = self.python(0, f"""
+import os, sys, threading, time
+threading.Thread(target=time.sleep, args=[9999]).start()
+os.execv(sys.executable, [sys.executable, "-c", {ASYNC_CLIENT!r}])
+""")
+        self.assertEqual(output, "[7, 7, 7] 300\n")
+
+    def test_whatever_needs_real_time_is_named_and_the_session_is_undecided(self):
+        database = self.enterContext(socket.socket(socket.AF_UNIX))
+        database.bind(str(self.folder / "db"))
+        database.listen()
+        verdict, _ = self.python(2, f"""
+import contextlib, signal, socket
+for address in ("10.1.2.3", 5432), ("127.0.0.1", 6379), ("db.example.com", 80):
+    with contextlib.suppress(OSError):
+        socket.create_connection(address)
+assert socket.socket(socket.AF_UNIX).connect_ex({database.getsockname()!r}) != 0
+signal.alarm(5)
+""" + ASYNC_CLIENT)
+        text = json.dumps(verdict)
+        for name in "10.1.2.3:5432", "127.0.0.1:6379", "db.example.com", self.folder / "db":
+            self.assertIn(f"reach {name}, which is outside the supervisor{ADVICE}", text)
+        self.assertIn(f"system call alarm, which is not supported{ADVICE}", text)
+
+    def test_what_cannot_work_is_rejected(self):
+        for code, words, *arguments in [
+                (64, "needs -- COMMAND"),
+                (64, "--speed", "--speed", 2, "--", "true"),
+                (64, "TLS or SASL", "--security", "ssl", "--", "true"),
+                (127, "cannot start no-such-program", "--", "no-such-program")]:
+            done = assize("serve", "--virtual-time", "--out", self.folder, *arguments)
+            self.assertEqual(done.returncode, code, done.stderr)
+            self.assertIn(words, done.stdout + done.stderr)
+
+    def test_a_hunt_prints_a_command_that_repeats_its_failure_exactly(self):
+        example = EXAMPLES / "commit_before_processing"
+        done = assize("hunt", example / "scenario.toml", "--virtual-time", "--seed", 1, "--runs",
+                      40, "--max-fail", 1, "-j", 1, "--out", self.folder / "hunt", "--",
+                      DEBIAN_PYTHON, example / "buggy.py")
+        self.assertEqual(done.returncode, 1, done.stdout + done.stderr)
+        (kind,) = json.loads((self.folder / "hunt/hunt.json").read_text())["kinds"]
+        self.assertEqual((kind["tries"], kind["failed_tries"]), (1, 1))
+        again, _ = self.session(1, *shlex.split(kind["reproduce"])[2:])
+        self.assertEqual(again["trace_hash"], kind["trace_hash"])
+
+
+if __name__ == "__main__":
+    unittest.main()

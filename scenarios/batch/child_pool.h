@@ -43,6 +43,14 @@ public:
     /// Sends SIGTERM to all programs, and kills those that have not ended after `patience`.
     void terminate(sim::Duration patience);
     void kill() { children_.clear(); }
+    void kill(std::uint64_t job) {
+        children_.remove_if([job](const Child& each) { return each.job == job; });
+    }
+    void signal(std::uint64_t job, int number) const {
+        for (const Child& each : children_) {
+            if (each.job == job) each.process.signal(number);
+        }
+    }
 
 private:
     struct Child {

@@ -80,6 +80,18 @@ struct KafkaApiCodec : NameCodec<kafka_api_names> {
     }
 };
 
+struct AfterCodec : KafkaApiCodec {
+    static std::optional<type> read(ParseContext& context, const Value& value) {
+        if (value.text() && is_previous_fault(*value.text())) return *value.text();
+        return KafkaApiCodec::read(context, value);
+    }
+    static Table schema(Language) {
+        WordList words = kafka_api_names();
+        for (const auto each : {kAfterFault, kAfterEndOfFault}) words.emplace_back(each);
+        return words_schema(words);
+    }
+};
+
 void validate_message_of_app(ParseContext& context, const Value& value) {
     const int subjects = value.has("event") + value.has("request") + value.has("response");
     if (subjects != 1) {
@@ -108,8 +120,10 @@ Fields<EventPattern> fields_of(TableOf<EventPattern>) {
             "request", "instead of 'event': a request of the application, before a broker gets it"),
         field<&E::response, KafkaApiCodec>(
             "response", "instead of 'event': a response to the application, before it gets it"),
-        field<&E::after, KafkaApiCodec>(
-            "after", "only the first such message after each request of this type by that copy"),
+        field<&E::after, AfterCodec>(
+            "after",
+            "only the first such message after each request of this type by that copy; "
+            R"(or "previous fault", or "end of previous fault")"),
         field<&E::by, TargetCodec>("by", "the process of the event; default: any"),
         field<&E::partition, TextCodec>("partition", "a partition such as orders-0; default: any"),
         field<&E::offset, NumberCodec<std::int64_t, 0>>(

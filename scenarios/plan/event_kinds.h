@@ -8,6 +8,14 @@
 
 namespace assize::scenarios {
 
+/// The values of EventPattern::after that name no request. With them, messages count only after the
+/// previous fault of the plan has had an effect, or only after that fault has ended.
+inline constexpr std::string_view kAfterFault = "previous fault";
+inline constexpr std::string_view kAfterEndOfFault = "end of previous fault";
+constexpr bool is_previous_fault(std::string_view after) {
+    return after == kAfterFault || after == kAfterEndOfFault;
+}
+
 /// Returns all kinds of events that a trace can contain. The simulator's events come first,
 /// followed by the events of the Kafka model.
 const std::vector<sim::LegendEntry>& event_kinds();

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/facts/trial.h"
+#include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/target/external_clients.h"
 #include "sim/invariant.h"
@@ -124,21 +125,40 @@ bool FaultDriver::takes_run(const sim::Event&) {
     return std::ranges::none_of(waiting_, &FaultProgress::awaits_event);
 }
 
+/// Returns false if `pattern` waits for the previous fault, and `event` does not follow that fault.
+bool FaultDriver::is_due(const FaultProgress& course, const EventPattern& pattern,
+                         const sim::Event& event) const {
+    if (!is_previous_fault(pattern.after)) return true;
+    if (course.number == 0 || !event.emitter) return false;
+    const FaultProgress& previous = courses_[static_cast<std::size_t>(course.number - 1)];
+    if (!began(previous)) return false;
+    const Effect& effect = *previous.effect;
+    const bool had_effect = !effect.hits || effect.hits() > 0;
+    if (!previous.ended_at && (pattern.after == kAfterEndOfFault || !had_effect)) return false;
+    // The other copies do not notice a fault that affects the messages of only one copy.
+    const bool is_of_copy = previous.action &&
+                            std::holds_alternative<fault::Message>(*previous.action) &&
+                            std::ranges::any_of(effect.targets, is_name_of_copy);
+    const std::string_view sender = world_.simulation().trace().name(event.emitter->process);
+    return !is_of_copy || std::ranges::count(effect.targets, sender) > 0;
+}
+
 void FaultDriver::look_at(FaultProgress& course, const sim::Event& event) {
-    if (course.before && course.before->is_it(event)) {
+    const AtEvent& begins = std::get<AtEvent>(course.plan->begins);
+    if (course.before && is_due(course, *begins.before, event) && course.before->is_it(event)) {
         course.state = FaultProgress::State::kForbidden;
         return;
     }
-    if (!course.when->is_it(event)) return;
+    if (!is_due(course, begins.when, event) || !course.when->is_it(event)) return;
     course.state = FaultProgress::State::kTrying;
     sim::Simulation& simulation = world_.simulation();
-    if (std::get<AtEvent>(course.plan->begins).when.is_of_app()) {
+    if (begins.when.is_of_app()) {
         course.action =
             aimed_at_copy(course.plan->action, simulation.trace().name(event.emitter->process));
     }
     // Schedule the start even if the delay is zero, because the triggering event is still being
     // handled.
-    simulation.at(simulation.now() + std::get<AtEvent>(course.plan->begins).then,
+    simulation.at(simulation.now() + begins.then,
                   [this, &course, id = event.id] { try_to_begin(course, id); });
 }
 

@@ -173,6 +173,8 @@ private:
     void end_early(FaultProgress& course);
     void resume_restarts();
     std::size_t planned() const { return courses_.size() - added_.size(); }
+    bool is_due(const FaultProgress& course, const EventPattern& pattern,
+                const sim::Event& event) const;
     void look_at(FaultProgress& course, const sim::Event& event);
     void try_to_begin(FaultProgress& course, std::optional<sim::EventId> cause);
     void begin(FaultProgress& course, std::optional<sim::EventId> cause);

@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "model/facts/app_process.h"
+#include "scenarios/plan/event_kinds.h"
 #include "scenarios/target/fault_targets.h"
 
 namespace assize::scenarios {
@@ -50,7 +51,8 @@ private:
 
 bool PatternWatch::is_it(const sim::Event& event) {
     if (matches_ >= pattern_.nth) return false;
-    if (!(pattern_.after.empty() ? matches(event) : follows_request(event))) return false;
+    const bool needs_request = !pattern_.after.empty() && !is_previous_fault(pattern_.after);
+    if (!(needs_request ? follows_request(event) : matches(event))) return false;
     matches_ += 1;
     return matches_ == pattern_.nth;
 }

@@ -10,7 +10,8 @@
 
 namespace assize::scenarios {
 
-/// Finds the nth event that matches an EventPattern.
+/// Finds the nth event that matches an EventPattern. If the pattern waits for the previous fault,
+/// the caller must withhold the events that do not follow that fault.
 class PatternWatch {
 public:
     /// Requires: the arguments outlive this object.

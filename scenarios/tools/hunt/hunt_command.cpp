@@ -274,9 +274,6 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     if (settings.strict) serve.emplace_back("--strict");
     for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
-    // The command that reproduces a session is a hunt with one run. The seed alone is not enough,
-    // because the faults also depend on the requests that a hunt observes in its first session.
-    hunt.source.reproduce = hunts_of_one_run(hunt);
     SessionPool::Options sessions{
         .serve = std::move(serve),
         .command = settings.command,

@@ -167,10 +167,10 @@ sim::Result<PlanSource, LoadError> application_source(const std::vector<std::str
 /// A hunt without --runs and --budget ends after this time.
 constexpr std::int64_t kDefaultBudgetSeconds = 300;
 
-/// Sessions spend most of their time waiting, so kSessionsOfCore sessions can share one core. By
-/// default, at most kSessionsUsual sessions run at once, because each application needs memory.
-constexpr std::int64_t kSessionsOfCore = 5;
-constexpr std::int64_t kSessionsUsual = 20;
+/// Sessions spend most of their time waiting, so many of them can share one core. SessionPool
+/// starts fewer if they need too much processor time or memory.
+constexpr std::int64_t kSessionsOfCore = 20;
+constexpr std::int64_t kSessionsUsual = 64;
 
 /// Returns the git revision of the working directory. Outside a repository, returns the revision
 /// from which this program was built.

@@ -1,16 +1,17 @@
 #include "scenarios/tools/hunt/app/app_hunt.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstdlib>
-#include <deque>
 #include <limits>
 #include <map>
 #include <utility>
 
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/cores.h"
+#include "scenarios/plan/quantity_text.h"
 #include "scenarios/tools/hunt/app/aimed_faults.h"
 #include "scenarios/tools/hunt/app/shrink_by_sessions.h"
 #include "scenarios/tools/hunt/findings.h"
@@ -27,6 +28,10 @@ constexpr std::int64_t kUsualBudgetSeconds = 300;
 /// After shrinking, a plan is run kConfirmingSessions times. The plan counts as reliable if it
 /// fails in at least this many of these sessions.
 constexpr std::int64_t kReliableSessions = 8;
+/// The most plans that are shrunk for one kind of failure, in the search for a reliable plan.
+constexpr int kShrinksOfKind = 3;
+/// The jobs from this number on are the candidates of the shrinker.
+constexpr std::uint64_t kFirstTrialJob = std::uint64_t{1} << 62U;
 constexpr int kNothingRanStatus = 4;
 constexpr int kUndecidedStatus = 2;
 constexpr int kCannotWriteStatus = 74;
@@ -38,12 +43,14 @@ public:
 
 private:
     std::optional<NoHunt> learn();
+    void note_lengths(const Plan& plan, const FaultAims& aims);
     void search();
-    std::optional<std::uint64_t> next_job();
+    bool start_next();
+    bool has_enough_kinds() const;
     std::uint64_t seed_of(std::uint64_t job) const;
     void add(const std::shared_ptr<HuntedSession>& session);
     void describe(std::size_t kind, const TriedPlan& tried);
-    void shrink(std::size_t kind, const TriedPlan& found);
+    void shrink(std::size_t kind, const std::shared_ptr<HuntedSession>& session);
     void try_plans(std::vector<TriedPlan>& plans, int tries, const std::string& signature);
 
     void start(std::uint64_t job, Plan plan);
@@ -52,8 +59,7 @@ private:
     HuntResult& result() { return findings_.result(); }
 
     const AppHuntOptions& options_;
-    /// The caller's options, changed so that each plan also gets the faults from
-    /// with_aimed_faults().
+    /// The caller's options, changed so that Findings gets the plan of the session that is added.
     HuntOptions hunt_ = options_.hunt;
     const std::int64_t budget_seconds_ = hunt_.limits.budget_seconds.value_or(kUsualBudgetSeconds);
     /// Jobs below this number replay plans from the corpus. All other jobs run new seeds.
@@ -61,25 +67,26 @@ private:
     const Stopwatch stopwatch_;
     SessionPool pool_{options_.sessions};
     Findings findings_{hunt_};
-    std::optional<FaultAims> aims_;
-    std::int64_t first_ns_ = 0;    // The duration of the first session.
-    std::int64_t longest_ns_ = 0;  // The duration of the longest session.
+    std::optional<FaultSearch> faults_;
+    std::int64_t first_ns_ = 0;  // The duration of the first session.
     std::uint64_t next_ = 0;
     /// The number of seeds that the hunt has covered so far. It is counted from the first seed to
     /// the highest seed whose session has ended.
     std::int64_t seeds_ = 0;
-    /// The jobs that were cancelled to make room for shrinking, and must be started again.
-    std::deque<std::uint64_t> postponed_;
+    /// The sessions that wait to be shrunk, and the number of plans that have been shrunk. The key
+    /// is an index in HuntResult::kinds.
+    std::map<std::size_t, std::shared_ptr<HuntedSession>> unshrunk_;
+    std::map<std::size_t, int> shrinks_;
+    /// The sessions of HuntResult::examples, with the same keys.
+    std::map<std::string, std::shared_ptr<HuntedSession>> examples_;
     /// The plan that the report shows for each kind of failure. The key is an index in
     /// HuntResult::kinds.
     std::map<std::size_t, TriedPlan> kept_;
 };
 
 ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(options) {
-    hunt_.source.plan = [this](std::uint64_t seed) {
-        Plan plan = options_.hunt.source.plan(seed);
-        return aims_ ? with_aimed_faults(std::move(plan), *aims_) : plan;
-    };
+    // A seed does not determine a session, whose faults also depend on the earlier sessions.
+    hunt_.source.reproduce = [this](std::uint64_t) { return hunt_.command; };
     // Remove the callback, so that Findings cannot report a failure before its description is
     // complete. describe() later calls the caller's callback from `options_`.
     hunt_.on_new_kind = nullptr;
@@ -88,8 +95,14 @@ ApplicationHunt::ApplicationHunt(const AppHuntOptions& options) : options_(optio
 
 sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
     if (auto refusal = learn()) return sim::Failure(std::move(*refusal));
-    if (aims_) search();
+    search();
     pool_.cancel();
+    for (const auto& [key, session] : examples_) {
+        session->is_kept = true;
+        result().examples[key].reproduce = "assize serve " +
+                                           for_shell((session->run / "plan.toml").string()) +
+                                           options_.serve_rest;
+    }
     for (const auto& [kind, tried] : kept_) {
         if (tried.held_alone == 0) continue;
         result().sessions->notes.insert(fmt::format(
@@ -102,21 +115,22 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
 }
 
 std::optional<NoHunt> ApplicationHunt::learn() {
-    start(replays_, hunt_.source.plan(seed_of(replays_)));
+    start(replays_, options_.hunt.source.plan(seed_of(replays_)));
     std::shared_ptr<HuntedSession> first;
     while (!first && !has_to_stop()) first = pool_.take();
     if (result().interrupted) return std::nullopt;
     if (!result().errors.empty()) return NoHunt{result().errors.front(), kCannotWriteStatus};
-    if (!first || !first->exit_status) {
+    const Outcome outcome = outcome_of(*first, hunt_.of_run);
+    if (first->was_cut_off && outcome.failures.empty()) {
         return NoHunt{
             "the first session, which has no added faults, did not end in time. COMMAND must exit, "
             "or catch up with a [[producer]]. If it only needs more time, raise --budget",
             kUndecidedStatus};
     }
-    longest_ns_ = first_ns_ = first->wall_ns;
+    first_ns_ = first->wall_ns;
     const auto refuse = [&](std::string why, int status) {
-        return NoHunt{std::move(why), *first->exit_status == 0 ? status : *first->exit_status,
-                      first->end_of_output()};
+        const int own = first->exit_status.value_or(0);
+        return NoHunt{std::move(why), own == 0 ? status : own, first->end_of_output()};
     };
     const auto* seen = first->summary && first->summary->verdict.clients
                            ? &*first->summary->verdict.clients
@@ -124,7 +138,6 @@ std::optional<NoHunt> ApplicationHunt::learn() {
     if (!seen || seen->requests.empty()) {
         return refuse("COMMAND sent no request in the first session", kNothingRanStatus);
     }
-    const Outcome outcome = outcome_of(*first, hunt_.of_run);
     if (!outcome.failures.empty()) {
         result().sessions->notes.insert("the first session failed, so no faults were added");
         add(first);
@@ -138,53 +151,87 @@ std::optional<NoHunt> ApplicationHunt::learn() {
         return refuse("nothing can be checked: COMMAND neither wrote nor read records",
                       kUndecidedStatus);
     }
-    aims_ = {*seen, sim::Duration::seconds(budget_seconds_ / kBudgetsForFault)};
+    const FaultAims aims{*seen, sim::Duration::seconds(budget_seconds_ / kBudgetsForFault),
+                         stated_timeouts(first->run)};
+    faults_.emplace(aims);
     result().sessions->unchecked = unchecked_in(*first);
-    const auto* longer = std::ranges::upper_bound(kFaultSeconds.begin() + 1, kFaultSeconds.end(),
-                                                  budget_seconds_ / kBudgetsForFault);
-    if (longer != kFaultSeconds.end()) {
-        result().sessions->unchecked.insert(
-            fmt::format("faults of more than {} s. --budget {}m adds faults of {} s", *(longer - 1),
-                        (*longer * kBudgetsForFault + 59) / 60, *longer));
-    }
+    note_lengths(first->plan, aims);
     if (!allows_broker_faults(first->plan)) {
         result().sessions->unchecked.insert("broker faults other than those in the scenario");
     }
     return std::nullopt;
 }
 
+/// Reports where the durations of faults come from, and which durations the budget excludes.
+void ApplicationHunt::note_lengths(const Plan& plan, const FaultAims& aims) {
+    SessionCounts& counts = *result().sessions;
+    std::set<sim::Duration> lengths;
+    std::vector<std::string> stated;
+    for (const std::int64_t each : kFaultSeconds) lengths.insert(sim::Duration::seconds(each));
+    for (const sim::Duration each : aims.timeouts) {
+        lengths.insert(beyond_timeout(each));
+        stated.push_back(to_words(each));
+    }
+    if (!stated.empty())
+        counts.notes.insert(
+            fmt::format("The requests state timeouts of {}", fmt::join(stated, ", ")));
+    const auto longer = lengths.upper_bound(std::max(aims.longest, *lengths.begin()));
+    const auto seconds = [](sim::Duration each) { return each / sim::Duration::seconds(1); };
+    if (longer != lengths.end()) {
+        counts.unchecked.insert(
+            fmt::format("faults of more than {} s. --budget {}m adds faults of {} s",
+                        seconds(*std::prev(longer)),
+                        (seconds(*longer) * kBudgetsForFault + 59) / 60, seconds(*longer)));
+    }
+    const std::int64_t outage = seconds(length_of_outage(*plan.app));
+    if (outage * 3 <= budget_seconds_) return;
+    counts.unchecked.insert(fmt::format(
+        "a broker that stays down for longer than the timeout in [app]. It requires --budget {}m",
+        (outage * 3 + 59) / 60));
+}
+
 // --- The search.
 
 void ApplicationHunt::search() {
     while (!has_to_stop()) {
-        if (pool_.has_room()) {
-            const auto job = next_job();
-            if (!job && pool_.is_empty()) return;
-            if (job && *job < replays_) start(*job, hunt_.corpus[*job].plan);
-            if (job && *job >= replays_) start(*job, hunt_.source.plan(seed_of(*job)));
+        // A failure that has not been shrunk yet comes before one whose plan is only unreliable.
+        const auto next = std::ranges::min_element(
+            unshrunk_, {}, [&](const auto& each) { return shrinks_[each.first]; });
+        if (next != unshrunk_.end()) {
+            const auto found = unshrunk_.extract(next);
+            shrink(found.key(), found.mapped());
+            continue;
         }
+        if (has_enough_kinds() || (!start_next() && pool_.running() == 0)) return;
         if (const auto session = pool_.take()) add(session);
     }
 }
 
-/// Returns the next job to start, or std::nullopt if no more sessions should start.
-std::optional<std::uint64_t> ApplicationHunt::next_job() {
-    const HuntLimits& limits = hunt_.limits;
-    if (limits.kinds && findings_.new_kinds() >= *limits.kinds) return std::nullopt;
-    // Reserve enough time to finish the session, and to shrink its plan if it fails.
+/// Starts the next session of the search if there is room. Returns false if the search has ended.
+bool ApplicationHunt::start_next() {
+    // Reserve the time to finish a session and to shrink its plan. Shrinking takes about four
+    // rounds, with about 25 sessions in all.
     const std::int64_t reserve =
-        std::min(longest_ns_ * (hunt_.shrink ? 3 : 1), budget_seconds_ * kSecondInNs * 3 / 10);
-    if (left_ns() < reserve) return std::nullopt;
-    if (!postponed_.empty()) {
-        const std::uint64_t job = postponed_.front();
-        postponed_.pop_front();
-        return job;
-    }
-    if (next_ < replays_) return next_++;
+        std::min(hunt_.shrink ? first_ns_ * 5 + pool_.pace_ns() * 25 : first_ns_ * 2,
+                 budget_seconds_ * kSecondInNs * 3 / 10);
+    if (!faults_ || has_enough_kinds() || left_ns() < reserve) return false;
     // The --runs limit applies to all shards together, so count the earlier sessions of all shards.
-    const std::uint64_t before = seed_of(next_) - hunt_.seed;
-    if (limits.runs && std::cmp_greater_equal(before, *limits.runs)) return std::nullopt;
-    return next_++;
+    const auto& runs = hunt_.limits.runs;
+    if (next_ >= replays_ && runs && std::cmp_greater_equal(seed_of(next_) - hunt_.seed, *runs))
+        return false;
+    if (!pool_.has_room()) return true;
+    const std::uint64_t job = next_++;
+    // Long faults are tried only early, because shrinking has to repeat them.
+    const auto time = sim::Duration::nanoseconds(
+        std::min((left_ns() - reserve) / 5 * 3, budget_seconds_ * kSecondInNs / 3));
+    start(job, job < replays_
+                   ? hunt_.corpus[job].plan
+                   : faults_->with_faults(options_.hunt.source.plan(seed_of(job)), time));
+    return true;
+}
+
+bool ApplicationHunt::has_enough_kinds() const {
+    return hunt_.limits.kinds && findings_.new_kinds() >= *hunt_.limits.kinds;
 }
 
 std::uint64_t ApplicationHunt::seed_of(std::uint64_t job) const {
@@ -192,30 +239,36 @@ std::uint64_t ApplicationHunt::seed_of(std::uint64_t job) const {
 }
 
 void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
-    longest_ns_ = std::max(longest_ns_, session->wall_ns);
-    for (const std::string& kind : fired_in(*session)) ++result().sessions->fired[kind];
+    if (session->summary) {
+        for (const FaultPlan& each : effective_plan(*session).faults)
+            ++result().sessions->fired[kind_in_words(each.action)];
+    }
     const Outcome outcome = outcome_of(*session, hunt_.of_run);
     if (session->job < replays_) {
         findings_.add_replayed(hunt_.corpus[session->job], outcome);
     } else {
-        findings_.add_fresh(seed_of(session->job), outcome);
+        const std::uint64_t seed = seed_of(session->job);
+        hunt_.source.plan = [plan = session->plan](std::uint64_t) { return plan; };
+        findings_.add_fresh(seed, outcome);
+        for (const auto& [key, example] : result().examples) {
+            if (example.seed == seed) examples_[key] = session;
+        }
+        if (faults_ && session->summary)
+            faults_->learn(session->plan, reactions_to_faults(session->run));
         // Derive the count from the highest job number, because sessions end in any order and some
         // are cancelled.
         seeds_ = std::max(seeds_, static_cast<std::int64_t>(session->job - replays_ + 1));
         result().parts.front().runs = seeds_;
     }
-    const TriedPlan found{.plan = session->plan, .example = session};
     std::vector<FailureKind>& kinds = result().kinds;
-    if (kept_.size() < kinds.size()) describe(kinds.size() - 1, found);
+    if (kept_.size() < kinds.size())
+        describe(kinds.size() - 1, {.plan = session->plan, .example = session});
     const FailureKind* kind =
         outcome.failures.empty() ? nullptr : find_kind(kinds, outcome.failures.front());
     if (!hunt_.shrink || !kind || kind->was_known) return;
-    // Shrink this session's plan if the failure has not been shrunk yet. Also shrink it if the
-    // saved plan fails only sometimes and time remains, because the new plan may be more reliable.
-    const bool is_worth_it =
-        kind->failed_tries < kReliableSessions && left_ns() > session->wall_ns * 3;
-    if (kind->tries == 0 || is_worth_it)
-        shrink(static_cast<std::size_t>(kind - kinds.data()), found);
+    // Of several sessions with the same failure, the shortest one is the quickest to shrink.
+    auto& waiting = unshrunk_[static_cast<std::size_t>(kind - kinds.data())];
+    if (!waiting || session->wall_ns < waiting->wall_ns) waiting = session;
 }
 
 void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
@@ -238,16 +291,24 @@ void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
 
 // --- Shrinking.
 
-void ApplicationHunt::shrink(std::size_t kind, const TriedPlan& found) {
-    for (const std::uint64_t job : pool_.cancel()) postponed_.push_back(job);
+void ApplicationHunt::shrink(std::size_t kind, const std::shared_ptr<HuntedSession>& session) {
+    const auto has_time = [&](const TriedPlan& like, int rounds) {
+        return left_ns() > like.example->wall_ns * rounds + pool_.pace_ns() * kConfirmingSessions;
+    };
+    const TriedPlan found{.plan = effective_plan(*session), .example = session};
+    // Shrink another plan only if the saved plan is unreliable and time remains.
+    const bool is_reliable = result().kinds[kind].failed_tries >= kReliableSessions;
+    if (shrinks_[kind] > 0 &&
+        (is_reliable || shrinks_[kind] == kShrinksOfKind || !has_time(found, 4)))
+        return;
+    ++shrinks_[kind];
+    if (has_enough_kinds()) pool_.cancel();
     const std::string signature = result().kinds[kind].failure.signature;
     const std::int64_t before = result().repeated;
     const TriedPlan best = shrink_by_sessions(
         found, {.run = [&](auto& plans, int tries) { try_plans(plans, tries, signature); },
-                .has_time = [&](const TriedPlan& like,
-                                int rounds) { return left_ns() > like.example->wall_ns * rounds; },
-                .at_once = hunt_.workers});
-    if (best.sessions < kConfirmingSessions && !result().interrupted) {
+                .has_time = has_time});
+    if (best.sessions < kConfirmingSessions && shrinks_[kind] == 1 && !result().interrupted) {
         result().sessions->notes.insert("the budget ended before a failure was fully shrunk");
     }
     if (best.failed <= result().kinds[kind].failed_tries && result().kinds[kind].tries > 0) return;
@@ -271,14 +332,18 @@ void ApplicationHunt::try_plans(std::vector<TriedPlan>& plans, int tries,
     };
     const std::size_t all = plans.size() * static_cast<std::size_t>(tries);
     std::size_t started = 0;
-    while ((started < all || !pool_.is_empty()) && !has_winner() && !has_to_stop()) {
+    for (std::size_t ended = 0; ended < all && !has_winner() && !has_to_stop() && left_ns() > 0;) {
         if (started < all && pool_.has_room()) {
-            const std::size_t job = started++ / static_cast<std::size_t>(tries);
-            start(job, plans[job].plan);
+            const std::size_t index = started++ / static_cast<std::size_t>(tries);
+            start(kFirstTrialJob + index, plans[index].plan);
         }
+        // The search continues while the candidates run, but leaves room for the next candidates.
+        if (started == all && pool_.running() + kConfirmingSessions < hunt_.workers) start_next();
         const auto session = pool_.take();
-        if (!session) continue;
-        TriedPlan& tried = plans[session->job];
+        if (session && session->job < kFirstTrialJob) add(session);
+        if (!session || session->job < kFirstTrialJob) continue;
+        TriedPlan& tried = plans[session->job - kFirstTrialJob];
+        ++ended;
         ++result().repeated;
         ++tried.sessions;
         const Outcome outcome = outcome_of(*session, hunt_.of_run);
@@ -286,7 +351,7 @@ void ApplicationHunt::try_plans(std::vector<TriedPlan>& plans, int tries,
         ++tried.failed;
         tried.example = session;
     }
-    pool_.cancel();
+    pool_.cancel(kFirstTrialJob);
 }
 
 // --- Time.
@@ -298,7 +363,7 @@ void ApplicationHunt::start(std::uint64_t job, Plan plan) {
     for (const FaultPlan& each : plan.faults) waits += each.lasts.value_or(sim::Duration::zero());
     const std::int64_t limit_ns =
         first_ns_ == 0 ? budget_seconds_ * kSecondInNs : first_ns_ * 4 + waits.nanoseconds();
-    const auto started = pool_.start(job, std::move(plan), limit_ns);
+    const auto started = pool_.start(job, std::move(plan), std::min(limit_ns, left_ns()));
     if (!started) result().errors.push_back(started.error());
 }
 
@@ -310,12 +375,15 @@ bool ApplicationHunt::has_to_stop() {
     }
     if (hunt_.on_progress) hunt_.on_progress(result());
     if (hunt_.interrupted && hunt_.interrupted()) result().interrupted = true;
-    return result().interrupted || !result().errors.empty() || left_ns() <= 0;
+    return result().interrupted || !result().errors.empty();
 }
 
+/// Returns the time until the running sessions are cut off. They then need a few seconds to stop
+/// the application and to write their verdicts.
 std::int64_t ApplicationHunt::left_ns() const {
     if (!hunt_.limits.budget_seconds) return std::numeric_limits<std::int64_t>::max();
-    return budget_seconds_ * kSecondInNs - stopwatch_.elapsed_ns();
+    const std::int64_t ending = std::min<std::int64_t>(budget_seconds_ / 20, 5);
+    return (budget_seconds_ - ending) * kSecondInNs - stopwatch_.elapsed_ns();
 }
 
 }  // namespace

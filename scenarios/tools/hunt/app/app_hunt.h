@@ -30,12 +30,13 @@ struct NoHunt {
 };
 
 /// Hunts for failures of a real application. First runs one session to learn which requests the
-/// application sends. Then runs the plans of the corpus, and then sessions with faults from
-/// with_aimed_faults(). A new kind of failure is shrunk immediately, and the search continues with
-/// the remaining budget. If the first session fails, the hunt ends.
+/// application sends. Then runs the plans of the corpus, and then sessions with faults from a
+/// FaultSearch. A new kind of failure is shrunk immediately, while the search continues. If the
+/// first session fails, the hunt ends. Sessions that still run when the budget ends are stopped and
+/// judged.
 ///
-/// All violations of one guarantee count as one kind of failure. Only one run folder is kept for
-/// each kind.
+/// outcome_of() defines the kinds of failure. Only one run folder is kept for each kind, and one
+/// for each example in HuntResult::examples.
 sim::Result<HuntResult, NoHunt> hunt_application(const AppHuntOptions& options);
 
 }  // namespace assize::scenarios

@@ -1,6 +1,8 @@
 #include "scenarios/tools/hunt/app/sessions.h"
 
 #include <fmt/format.h>
+#include <sys/resource.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <csignal>
@@ -12,6 +14,7 @@
 #include "reports/story/headline.h"
 #include "scenarios/batch/results/hunt_result.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/cores.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/plan/secured_cluster.h"
@@ -24,6 +27,9 @@ namespace assize::scenarios {
 namespace {
 
 constexpr std::string_view kSessionOutput = "output.txt";
+/// A session is killed if it still has no verdict this long after it was cut off.
+constexpr std::int64_t kNsForVerdict = 20'000'000'000;
+constexpr std::string_view kCutOff = "the session was cut off at its time limit or by --budget";
 
 void read_results(HuntedSession& session) {
     const std::filesystem::path run = latest_run_in(session.out);
@@ -41,10 +47,14 @@ bool is_about_application(const std::string& property) {
     return property.starts_with("app.");
 }
 
-std::string signature_in(const Plan& plan, const std::string& property) {
+std::string signature_in(const HuntedSession& session, const std::string& property) {
+    const Plan& plan = session.plan;
     sim::RunningHash hash;
     hash.add(std::string_view(plan.scenario));
     hash.add(std::string_view(plan.title));
+    const auto* protocol =
+        session.summary ? session.summary->verdict.find("client.protocol") : nullptr;
+    if (protocol && protocol->has_violation()) hash.add(std::string_view(protocol->name));
     return fmt::format("{}-{:08x}", property, hash.value() >> 32U);
 }
 
@@ -54,12 +64,13 @@ Outcome outcome_without_verdict(const HuntedSession& session) {
     const int status = *session.exit_status;
     const std::string why = fmt::format("assize serve ended with exit code {}", status);
     const std::set<int> crashes{5, 70, 128 + SIGABRT, 128 + SIGSEGV};
-    if (!crashes.contains(status)) return {kNoVerdict, why};
+    if (!crashes.contains(status))
+        return {kNoVerdict, session.was_cut_off ? std::string(kCutOff) : why};
     const bool is_internal = status == static_cast<int>(ExitCode::kInternal);
     const char* property = is_internal ? kInternalErrorProperty : kCrashProperty;
     return {.ending = is_internal ? kInternalError : kCrashed,
             .failures = {{.property = property,
-                          .signature = signature_in(session.plan, property),
+                          .signature = signature_in(session, property),
                           .summary = why + ": see output.txt"}}};
 }
 
@@ -92,11 +103,18 @@ SessionPool::~SessionPool() {
     std::filesystem::remove(options_.folder, unless_empty);
 }
 
+bool SessionPool::has_room() const {
+    return running_.empty() || (children_.has_room() && running() < fit_in_memory_ &&
+                                since_start_.elapsed_ns() >= pace_ns_);
+}
+
 sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
                                                   std::int64_t limit_ns) {
     const auto session = std::make_shared<HuntedSession>();
     session->job = job;
     session->plan = std::move(plan);
+    session->limit_ns = limit_ns;
+    since_start_ = Stopwatch();
     session->run = session->out = options_.folder / std::to_string(++started_);
     const std::filesystem::path file = session->out / kPlanFile;
     TRY(write_whole_file(file, to_toml(session->plan)));
@@ -110,28 +128,43 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
     if (is_secure(completed(session->plan.security, session->plan.cluster))) {
         child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
     }
-    if (const auto started = children_.start(started_, words, child, limit_ns); !started)
+    if (const auto started = children_.start(started_, words, child, limit_ns + kNsForVerdict);
+        !started)
         return sim::Failure(fmt::format("cannot start {}: {}", words.front(), started.error()));
     running_[started_] = session;
     return {};
 }
 
 std::shared_ptr<HuntedSession> SessionPool::take() {
+    for (const auto& [number, each] : running_) {
+        if (each->clock.elapsed_ns() >= each->limit_ns && !std::exchange(each->was_cut_off, true))
+            children_.signal(number, SIGTERM);
+    }
     const auto ended = children_.take();
     if (!ended) return nullptr;
     const std::shared_ptr<HuntedSession> session = running_.extract(ended->job).mapped();
     session->exit_status = ended->exit_status;
     session->wall_ns = ended->wall_ns;
     read_results(*session);
+    if (session->summary && session->summary->completed) session->was_cut_off = false;
+
+    // The usage includes the applications. ru_maxrss is the size of the largest process, in KiB.
+    rusage used{};
+    getrusage(RUSAGE_CHILDREN, &used);
+    const std::int64_t cpu_us = (used.ru_utime.tv_sec + used.ru_stime.tv_sec) * 1'000'000 +
+                                used.ru_utime.tv_usec + used.ru_stime.tv_usec;
+    pace_ns_ = (cpu_us * 1'000 + own_cpu_ns()) / ++ended_ * 4 / 3 / number_of_cores();
+    const std::int64_t bytes = (used.ru_maxrss + 1) * 1'024 * (session->plan.app->copies + 1);
+    fit_in_memory_ = sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE) / 2 / bytes;
     return session;
 }
 
-std::vector<std::uint64_t> SessionPool::cancel() {
-    std::vector<std::uint64_t> jobs;
-    for (const auto& [number, session] : running_) jobs.push_back(session->job);
-    children_.kill();  // Kill the processes before their files are removed.
-    running_.clear();
-    return jobs;
+void SessionPool::cancel(std::uint64_t first_job) {
+    std::erase_if(running_, [&](const auto& each) {
+        if (each.second->job < first_job) return false;
+        children_.kill(each.first);  // Kill the processes before their files are removed.
+        return true;
+    });
 }
 
 Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
@@ -143,14 +176,16 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     outcome.stats.virtual_time = sim::Duration::nanoseconds(session.summary->stats.virtual_ns);
     for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
     outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
-        return signature_in(session.plan, each.name);
+        return signature_in(session, each.name);
     });
+    const bool may_give_up =
+        std::ranges::any_of(effective_plan(session).faults, may_stop_application);
     std::erase_if(outcome.failures, [&](const Failure& each) {
         if (is_about_application(each.property) && !outcome.caveats.empty()) {
             outcome.why = "a known cause in Kafka broke a promise: " + outcome.caveats.front();
             return true;
         }
-        if (each.property != "app.progress" || !may_stop_application(session.plan)) return false;
+        if (each.property != "app.progress" || !may_give_up) return false;
         outcome.why = "no progress after an error at which an application may give up";
         return true;
     });
@@ -162,6 +197,8 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     }
     if (!outcome.failures.empty()) {
         outcome.ending = kViolated;
+    } else if (outcome.why.empty() && session.was_cut_off) {
+        outcome.why = fmt::format("{}: {}", kCutOff, checkers::why_undecided(verdict));
     } else if (outcome.why.empty() && verdict.result == checkers::Result::kUndecided) {
         outcome.why = checkers::why_undecided(verdict);
         if (session.exit_status == static_cast<int>(ExitCode::kBadInput))
@@ -174,17 +211,14 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
     return outcome;
 }
 
-std::vector<std::string> fired_in(const HuntedSession& session) {
-    std::vector<std::string> kinds;
-    if (!session.summary) return kinds;
-    for (const std::int64_t number : session.summary->faults_fired) {
-        const auto index = static_cast<std::size_t>(number - 1);
-        // Skip faults that are not in the plan. The application can add such faults through the
-        // API.
-        if (index >= session.plan.faults.size()) continue;
-        kinds.push_back(kind_in_words(session.plan.faults[index].action));
+Plan effective_plan(const HuntedSession& session) {
+    Plan plan = session.plan;
+    for (std::size_t number = plan.faults.size(); session.summary && number > 0; --number) {
+        const auto& fired = session.summary->faults_fired;
+        if (std::ranges::count(fired, static_cast<std::int64_t>(number)) == 0)
+            remove_from_chain(plan, number - 1);
     }
-    return kinds;
+    return plan;
 }
 
 std::set<std::string> unchecked_in(const HuntedSession& session) {

@@ -10,24 +10,29 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Returns one plan for each fault, which contains only that fault. The shortest fault comes first,
-/// because its sessions finish soonest.
-std::vector<TriedPlan> with_single_faults(const Plan& plan) {
-    std::vector<FaultPlan> faults = plan.faults;
-    sim::stable_sort(faults, std::less(), [&](const FaultPlan& each) {
-        return each.lasts.value_or(plan.phases.faults);
+/// Returns one plan for each run of `width` consecutive faults. The plan with the shortest faults
+/// comes first, because its sessions finish soonest.
+std::vector<TriedPlan> with_consecutive_faults(const Plan& plan, std::size_t width) {
+    std::vector<TriedPlan> plans;
+    for (std::size_t first = 0; first + width <= plan.faults.size(); ++first) {
+        Plan part = plan;
+        part.faults.erase(part.faults.begin() + static_cast<std::ptrdiff_t>(first + width),
+                          part.faults.end());
+        for (std::size_t i = first; i > 0; --i) remove_from_chain(part, i - 1);
+        plans.push_back({std::move(part)});
+    }
+    sim::stable_sort(plans, std::less(), [](const TriedPlan& each) {
+        sim::Duration sum = sim::Duration::zero();
+        for (const FaultPlan& fault : each.plan.faults)
+            sum += fault.lasts.value_or(each.plan.phases.faults);
+        return sum;
     });
-    std::vector<TriedPlan> plans(faults.size(), {plan});
-    for (std::size_t i = 0; i < faults.size(); ++i) plans[i].plan.faults = {faults[i]};
     return plans;
 }
 
 std::vector<TriedPlan> with_one_fault_less(const Plan& plan) {
     std::vector<TriedPlan> plans(plan.faults.size(), {plan});
-    for (std::ptrdiff_t i = 0; i < std::ssize(plans); ++i) {
-        auto& faults = plans[static_cast<std::size_t>(i)].plan.faults;
-        faults.erase(faults.begin() + i);
-    }
+    for (std::size_t i = 0; i < plans.size(); ++i) remove_from_chain(plans[i].plan, i);
     return plans;
 }
 
@@ -47,13 +52,16 @@ std::vector<TriedPlan> with_shorter_faults(const Plan& plan) {
     return plans;
 }
 
+/// With more faults than this, there are too many candidates to run each of them twice.
+constexpr std::size_t kFewFaults = 3;
+
 enum class FailsIn : bool { kOneSession, kAllSessions };
 
 /// Runs the candidates, and replaces `best` with the first candidate that has the most failures.
 /// Returns false if no candidate failed often enough.
 bool improve_by(std::vector<TriedPlan>& candidates, FailsIn needed, TriedPlan& best,
                 const SessionTrials& trials) {
-    const int tries = std::clamp(trials.at_once / static_cast<int>(candidates.size()), 2, 3);
+    const int tries = best.plan.faults.size() > kFewFaults ? 1 : trials.tries;
     trials.run(candidates, tries);
     const auto most = std::ranges::max_element(candidates, {}, &TriedPlan::failed);
     if (most->failed < (needed == FailsIn::kAllSessions ? tries : 1)) return false;
@@ -66,7 +74,12 @@ bool improve_by(std::vector<TriedPlan>& candidates, FailsIn needed, TriedPlan& b
 TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
     TriedPlan best = std::move(found);
     const auto& faults = best.plan.faults;
-    std::vector<TriedPlan> singles = with_single_faults(best.plan);
+    for (const std::size_t width : {2U, 3U, 5U}) {
+        if (faults.size() <= std::max(width, kFewFaults)) break;
+        std::vector<TriedPlan> parts = with_consecutive_faults(best.plan, width);
+        improve_by(parts, FailsIn::kOneSession, best, trials);
+    }
+    std::vector<TriedPlan> singles = with_consecutive_faults(best.plan, 1);
     if (faults.size() > 1) improve_by(singles, FailsIn::kOneSession, best, trials);
     // Each of the following steps runs only if enough time remains for the last sessions, which
     // confirm that the shrunk plan fails.

@@ -29,7 +29,7 @@ struct SessionTrials {
     /// Returns true if there is time to run `rounds` sessions one after another. The duration of
     /// one session is estimated from the example session of the plan `like`.
     std::function<bool(const TriedPlan& like, int rounds)> has_time;
-    int at_once = 1;
+    int tries = 2;  // The number of sessions for each candidate.
 };
 
 inline constexpr int kConfirmingSessions = 10;
@@ -41,6 +41,7 @@ inline constexpr int kConfirmingSessions = 10;
 /// A real application is not deterministic, so each candidate runs in several sessions. A candidate
 /// with fewer faults is accepted if any session fails. A candidate with shorter faults is accepted
 /// only if all sessions fail. Candidates with a single fault get a second round if there is time.
+/// A long chain is first reduced to a few consecutive faults, with one session for each candidate.
 TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials);
 
 }  // namespace assize::scenarios

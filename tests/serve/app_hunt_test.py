@@ -73,6 +73,38 @@ class AppHuntTest(ServeTest):
         self.assertIn("Not checked: faults of more than 48 s", done.stdout)
         self.assertEqual(list((self.folder / "out").glob("sessions-*")), [])
 
+    def test_a_session_that_the_budget_cuts_off_is_reported_and_kept(self):
+        # The program hangs in every session but the first.
+        script = f'"$@"; mkdir {self.folder}/first || exec sleep 1h'
+        arguments = self.arguments("at-least-once", "--runs", "1", "--budget", "10s", "--",
+                                   "sh", "-c", script, "sh", *SENDER, *"ab")
+        done = assize(*arguments)
+        if "did not end in time" in done.stderr or " 0 sessions" in done.stdout:
+            self.skipTest("the machine is too slow to start a second session within the budget")
+        self.assertRegex(done.stdout, r"1 session \(.*\): the session was cut off")
+        (plan,) = re.findall(r"Example:  assize serve (\S+)", done.stdout)
+        self.assertTrue(Path(plan).exists())
+
+    def test_a_fault_can_wait_for_the_previous_fault(self):
+        faults = """
+[[fault]]
+when = { request = "Produce", nth = 3 }
+message = { api = "Produce", from = ["app"], fate = "drop", count = 1 }
+[[fault]]
+when = { request = "Produce", after = "previous fault" }
+pause = "app"
+for = "1s"
+[[fault]]
+when = { request = "Produce", after = "end of previous fault" }
+crash = "app"
+for = "1s"
+"""
+        done = assize("serve", self.scenario(APP.format("at-least-once") + faults), "--port", "0",
+                      "--speed", "20", "--out", self.folder / "out", "--", *SENDER, *"abcdef")
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+        self.assertEqual(re.findall(r"Fault (\w+): .*\(id (\d)\)", done.stdout),
+                         [(what, number) for number in "123" for what in ("started", "ended")])
+
     def test_a_failure_without_faults_is_the_finding(self):
         _, result = self.hunt(1, "exactly-once", "--no-shrink", "--", *SENDER, *"aa")
         self.assertEqual((result["runs"], result["kinds"][0]["faults"]), (1, 0))

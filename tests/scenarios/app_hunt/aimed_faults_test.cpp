@@ -2,9 +2,11 @@
 
 #include <gtest/gtest.h>
 
+#include <map>
 #include <set>
 
 #include "scenarios/format/plan_file.h"
+#include "scenarios/plan/event_kinds.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {
@@ -17,7 +19,7 @@ FaultAims aims_of_pipeline() {
     seen.read = {"orders-0"};
     seen.written = {"invoices-0"};
     seen.groups = {{.group = "billing"}};
-    return {seen, sim::Duration::seconds(20)};
+    return {seen, sim::Duration::seconds(20), {sim::Duration::seconds(6)}};
 }
 
 Plan plan_with_app(std::uint64_t seed) {
@@ -27,61 +29,114 @@ Plan plan_with_app(std::uint64_t seed) {
     return plan;
 }
 
-TEST(AimedFaults, are_valid_plans_that_aim_only_at_requests_that_were_seen) {
+constexpr sim::Duration kPlentyOfTime = sim::Duration::seconds(100);
+
+const EventPattern& start_of(const FaultPlan& fault) {
+    return std::get<AtEvent>(fault.begins).when;
+}
+
+std::string api_of(const FaultPlan& fault) {
+    return start_of(fault).request + start_of(fault).response;
+}
+
+/// Returns the error of a fault that rejects a single request, or an empty string.
+std::string rejection_in(const FaultPlan& fault) {
+    const auto* message = std::get_if<fault::Message>(&fault.action);
+    const bool rejects =
+        message && message->count && message->side == fault::Message::Side::kRequest;
+    return rejects ? message->error.value_or("") : "";
+}
+
+TEST(AimedFaults, are_valid_chains_that_aim_only_at_requests_that_were_seen) {
     const FaultAims aims = aims_of_pipeline();
+    FaultSearch search(aims);
     for (std::uint64_t seed = 0; seed < 60; ++seed) {
-        Plan plan = with_aimed_faults(plan_with_app(seed), aims);
-        EXPECT_EQ(plan, with_aimed_faults(plan_with_app(seed), aims));
+        Plan plan = search.with_faults(plan_with_app(seed), sim::Duration::seconds(10));
         plan.producers.clear();
         EXPECT_EQ(to_toml(plan).find("CONCURRENT_TRANSACTIONS"), std::string::npos);
+        EXPECT_EQ(to_toml(plan).find("ILLEGAL_GENERATION"), std::string::npos);
         const auto read = read_plan(to_toml(plan), "plan.toml");
         ASSERT_TRUE(read) << to_string(read.error());
         EXPECT_FALSE(plan.faults.empty());
         int of_nodes = 0;
         for (const FaultPlan& each : plan.faults) {
-            const EventPattern& when = std::get<AtEvent>(each.begins).when;
-            EXPECT_LE(when.nth, aims.seen.requests.at(when.request + when.response));
-            EXPECT_LE(each.lasts, aims.longest);
+            EXPECT_LE(start_of(each).nth, aims.seen.requests.at(api_of(each)));
+            EXPECT_EQ(is_previous_fault(start_of(each).after), &each != &plan.faults.front());
+            EXPECT_LE(each.lasts, sim::Duration::seconds(10));
             of_nodes += kind_in_words(each.action).ends_with("node");
         }
         EXPECT_LE(of_nodes, 1);
     }
 }
 
-TEST(AimedFaults, of_any_forty_seeds_in_a_row_have_all_kinds_moments_and_lengths) {
-    for (const std::uint64_t first : {0ULL, 977ULL, 0xfeed'5eed'41ULL}) {
-        std::set<std::string> kinds;
-        std::set<std::string> moments;
-        std::set<sim::Duration> lengths;
-        for (std::uint64_t seed = first; seed < first + 40; ++seed) {
-            for (const auto& each :
-                 with_aimed_faults(plan_with_app(seed), aims_of_pipeline()).faults) {
-                const EventPattern& when = std::get<AtEvent>(each.begins).when;
-                kinds.insert(kind_in_words(each.action));
-                moments.insert(when.request + "/" + when.response + "/" + when.after);
-                lengths.insert(*each.lasts);
-            }
+TEST(AimedFaults, have_all_kinds_and_last_beyond_the_stated_timeouts) {
+    FaultSearch search(aims_of_pipeline());
+    std::set<std::string> kinds;
+    std::set<std::int64_t> seconds;
+    for (std::uint64_t seed = 0; seed < 400; ++seed) {
+        const Plan plan = search.with_faults(plan_with_app(seed), kPlentyOfTime);
+        for (const FaultPlan& each : plan.faults) {
+            kinds.insert(kind_in_words(each.action));
+            seconds.insert(*each.lasts / sim::Duration::seconds(1));
         }
-        // Four of copies, four of nodes, and all fates of both sides but the delay of a request.
-        EXPECT_EQ(kinds.size(), 4U + 4U + 7U) << first;
-        EXPECT_EQ(moments.size(), 4U * 2U + 1U) << first;
-        EXPECT_EQ(lengths.size(), 3U) << first;
     }
+    // Five of copies, four of nodes, and all fates of both sides but the delay of a request.
+    EXPECT_EQ(kinds.size(), 5U + 4U + 7U);
+    EXPECT_EQ(seconds, (std::set<std::int64_t>{1, 4, 9, 12, 89}));
 }
 
-TEST(AimedFaults, neither_delay_requests_of_transactions_nor_add_to_the_scenarios_faults_of_nodes) {
+TEST(AimedFaults, follow_the_requests_that_a_fault_caused_and_prefer_a_detour) {
+    FaultSearch search(aims_of_pipeline());
+    int in_recovery = 0;
+    std::map<std::string, int> of_commits;
+    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+        const Plan plan = search.with_faults(plan_with_app(seed), kPlentyOfTime);
+        std::map<std::size_t, FaultReaction> reactions;
+        for (std::size_t i = 0; i < plan.faults.size(); ++i) {
+            const FaultPlan& each = plan.faults[i];
+            // This client repeats each request, but ignores one error of commits.
+            const std::string error = rejection_in(each);
+            reactions[i].requests = {api_of(each)};
+            if (error == "NOT_COORDINATOR") reactions[i].requests.emplace_back("FindCoordinator");
+            if (error == "COORDINATOR_LOAD_IN_PROGRESS") reactions[i].requests = {"Produce"};
+            if (api_of(each) == "OffsetCommit") ++of_commits[error];
+            if (api_of(each) != "FindCoordinator") continue;
+            ASSERT_GT(i, 0U);
+            in_recovery += rejection_in(plan.faults[i - 1]) == "NOT_COORDINATOR";
+        }
+        search.learn(plan, reactions);
+    }
+    EXPECT_GT(in_recovery, 0);
+    EXPECT_GT(of_commits["COORDINATOR_LOAD_IN_PROGRESS"],
+              2 * of_commits["COORDINATOR_NOT_AVAILABLE"]);
+}
+
+TEST(AimedFaults, neither_hold_requests_of_transactions_nor_add_to_the_scenarios_faults_of_nodes) {
     FaultAims aims = aims_of_pipeline();
     aims.seen.transactions = {{.transactional_id = "shop"}};
+    FaultSearch search(aims);
     for (std::uint64_t seed = 0; seed < 100; ++seed) {
         Plan plan = plan_with_app(seed);
         plan.faults = {fault_at(sim::Duration::seconds(1), fault::Crash{"broker-1"})};
-        const Plan aimed = with_aimed_faults(plan, aims);
+        const Plan aimed = search.with_faults(plan, kPlentyOfTime);
         EXPECT_EQ(aimed.faults[0].lasts, plan.phases.faults - sim::Duration::seconds(1));
         for (std::size_t i = 1; i < aimed.faults.size(); ++i) {
             const std::string kind = kind_in_words(aimed.faults[i].action);
             EXPECT_FALSE(kind.ends_with("node") || kind == "hold of a request") << kind;
         }
     }
+}
+
+TEST(AimedFaults, remain_a_chain_when_the_first_fault_is_removed) {
+    Plan plan = plan_with_app(1);
+    for (const std::string_view after : {std::string_view(), kAfterFault, kAfterEndOfFault}) {
+        const EventPattern when{.request = "JoinGroup", .after = std::string(after)};
+        plan.faults.push_back({.action = fault::Crash{"app"}, .begins = AtEvent{.when = when}});
+    }
+    remove_from_chain(plan, 0);
+    ASSERT_EQ(plan.faults.size(), 2U);
+    EXPECT_EQ(start_of(plan.faults[0]).after, "");
+    EXPECT_EQ(start_of(plan.faults[1]).after, kAfterEndOfFault);
 }
 
 }  // namespace

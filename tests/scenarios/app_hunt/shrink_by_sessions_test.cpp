@@ -15,9 +15,12 @@ bool has_fault_for(const Plan& plan, std::string_view name, int seconds) {
     });
 }
 
-/// Shrinks three faults of 48 s. `fails` gets the number of the session among those of its plan.
-TriedPlan shrunk_with(const std::function<bool(const Plan&, int)>& fails, int sessions = 1'000) {
+/// Shrinks three faults of 48 s, which follow a number of other crashes. `fails` gets the number of
+/// the session among those of its plan.
+TriedPlan shrunk_with(const std::function<bool(const Plan&, int)>& fails, int sessions = 1'000,
+                      std::size_t crashes = 0) {
     Plan plan = small_plan();
+    plan.faults.assign(crashes, fault_at(sim::Duration::zero(), fault::Crash{"app"}));
     for (const FaultAction& each : std::vector<FaultAction>{
              fault::Crash{"app"}, fault::Pause{"app"}, fault::ShutDown{"app"}}) {
         plan.faults.push_back(fault_at(sim::Duration::zero(), each, sim::Duration::seconds(48)));
@@ -51,6 +54,15 @@ TEST(ShrinkBySessions, finds_a_single_fault_whose_first_sessions_held_by_chance)
     });
     EXPECT_EQ(best.plan.faults.size(), 1U);
     EXPECT_EQ(best.held_alone, 0);
+}
+
+TEST(ShrinkBySessions, reduces_a_long_chain_to_two_consecutive_faults_in_few_sessions) {
+    const auto fails = [](const Plan& plan, int) {
+        return has_fault_for(plan, "pause", 48) && has_fault_for(plan, "shut_down", 0);
+    };
+    const TriedPlan best = shrunk_with(fails, 35, 7);
+    EXPECT_EQ(best.plan.faults.size(), 2U);
+    EXPECT_EQ(best.failed, 10);
 }
 
 TEST(ShrinkBySessions, counts_how_often_a_failure_by_chance_happens) {

@@ -66,7 +66,8 @@ constexpr std::string_view kPassingErrors =
     "NOT_LEADER_OR_FOLLOWER NOT_ENOUGH_REPLICAS LEADER_NOT_AVAILABLE UNKNOWN_TOPIC_OR_PARTITION "
     "KAFKA_STORAGE_ERROR REQUEST_TIMED_OUT NOT_COORDINATOR COORDINATOR_LOAD_IN_PROGRESS "
     "COORDINATOR_NOT_AVAILABLE CONCURRENT_TRANSACTIONS";
-/// The errors that a broker can return although the write takes effect.
+/// The errors that a broker can return although the write takes effect. For example, a leader can
+/// lose its partition or its disk while it waits for its followers (Kafka's DelayedProduce).
 constexpr std::string_view kErrorsAfterWrite =
     "REQUEST_TIMED_OUT NOT_ENOUGH_REPLICAS_AFTER_APPEND NOT_LEADER_OR_FOLLOWER KAFKA_STORAGE_ERROR "
     "NOT_COORDINATOR COORDINATOR_NOT_AVAILABLE";
@@ -105,6 +106,7 @@ constexpr AimedKind kAimedKinds[] = {
     {AimedSpan::kOnce, AimedAt::kResponses, AimedAct::kDrop, 2},
     {AimedSpan::kOnce, AimedAt::kCopy, AimedAct::kCrash, 3},
     {AimedSpan::kOnce, AimedAt::kCopy, AimedAct::kShutDown, 1},
+    {AimedSpan::kOnce, AimedAt::kBroker, AimedAct::kShutDown, 2},
     {AimedSpan::kLasting, AimedAt::kRequests, AimedAct::kError, 3, kPassingErrors},
     {AimedSpan::kLasting, AimedAt::kRequests, AimedAct::kSomeErrors, 2, kPassingErrors},
     {AimedSpan::kLasting, AimedAt::kResponses, AimedAct::kError, 5, kErrorsAfterWrite},
@@ -121,7 +123,7 @@ constexpr AimedKind kAimedKinds[] = {
     // On a slow link, the next faults meet several requests in flight.
     {AimedSpan::kLasting, AimedAt::kCopy, AimedAct::kSlowLink, 1},
     {AimedSpan::kLasting, AimedAt::kBroker, AimedAct::kShutDown, 3},
-    {AimedSpan::kLasting, AimedAt::kBroker, AimedAct::kCrash, 2},
+    {AimedSpan::kLasting, AimedAt::kBroker, AimedAct::kCrash, 3},
     {AimedSpan::kLasting, AimedAt::kBroker, AimedAct::kPause, 2},
     {AimedSpan::kLasting, AimedAt::kBroker, AimedAct::kCutFromNodes, 2},
     {AimedSpan::kLasting, AimedAt::kBroker, AimedAct::kCutFromApp, 1},

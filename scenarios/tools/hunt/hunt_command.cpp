@@ -280,7 +280,8 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
         .command = settings.command,
         .folder = settings.folder(hunt.shard) /
                   fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
-        .size = hunt.workers};
+        .size = hunt.workers,
+        .has_virtual_time = settings.virtual_time};
     return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
 }
 

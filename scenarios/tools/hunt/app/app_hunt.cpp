@@ -28,6 +28,8 @@ constexpr std::int64_t kUsualBudgetSeconds = 300;
 /// After shrinking, a plan is run kConfirmingSessions times. The plan counts as reliable if it
 /// fails in at least this many of these sessions.
 constexpr std::int64_t kReliableSessions = 8;
+/// Faults may be this many times as long in virtual time, which passes faster than real time.
+constexpr std::int64_t kSpeedOfVirtualTime = 10;
 /// The most plans that are shrunk for one kind of failure, in the search for a reliable plan.
 constexpr int kShrinksOfKind = 3;
 /// The jobs from this number on are the candidates of the shrinker.
@@ -62,6 +64,10 @@ private:
     /// The caller's options, changed so that Findings gets the plan of the session that is added.
     HuntOptions hunt_ = options_.hunt;
     const std::int64_t budget_seconds_ = hunt_.limits.budget_seconds.value_or(kUsualBudgetSeconds);
+    /// True if the plan determines a session, so that one session is enough to judge the plan.
+    const bool is_exact_ = options_.sessions.has_virtual_time;
+    const int confirmations_ = is_exact_ ? 1 : kConfirmingSessions;
+    const std::int64_t speed_ = is_exact_ ? kSpeedOfVirtualTime : 1;
     /// Jobs below this number replay plans from the corpus. All other jobs run new seeds.
     const std::uint64_t replays_ = hunt_.shard.index == 0 ? hunt_.corpus.size() : 0;
     const Stopwatch stopwatch_;
@@ -151,7 +157,7 @@ std::optional<NoHunt> ApplicationHunt::learn() {
         return refuse("nothing can be checked: COMMAND neither wrote nor read records",
                       kUndecidedStatus);
     }
-    const FaultAims aims{*seen, sim::Duration::seconds(budget_seconds_ / kBudgetsForFault),
+    const FaultAims aims{*seen, sim::Duration::seconds(budget_seconds_ * speed_ / kBudgetsForFault),
                          stated_timeouts(first->run)};
     faults_.emplace(aims);
     result().sessions->unchecked = unchecked_in(*first);
@@ -178,16 +184,16 @@ void ApplicationHunt::note_lengths(const Plan& plan, const FaultAims& aims) {
     const auto longer = lengths.upper_bound(std::max(aims.longest, *lengths.begin()));
     const auto seconds = [](sim::Duration each) { return each / sim::Duration::seconds(1); };
     if (longer != lengths.end()) {
-        counts.unchecked.insert(
-            fmt::format("faults of more than {} s. --budget {}m adds faults of {} s",
-                        seconds(*std::prev(longer)),
-                        (seconds(*longer) * kBudgetsForFault + 59) / 60, seconds(*longer)));
+        counts.unchecked.insert(fmt::format(
+            "faults of more than {} s. --budget {}m adds faults of {} s",
+            seconds(*std::prev(longer)),
+            (seconds(*longer) * kBudgetsForFault - 1) / (60 * speed_) + 1, seconds(*longer)));
     }
     const std::int64_t outage = seconds(length_of_outage(*plan.app));
-    if (outage * 3 <= budget_seconds_) return;
+    if (outage * 3 <= budget_seconds_ * speed_) return;
     counts.unchecked.insert(fmt::format(
         "a broker that stays down for longer than the timeout in [app]. It requires --budget {}m",
-        (outage * 3 + 59) / 60));
+        (outage * 3 - 1) / (60 * speed_) + 1));
 }
 
 // --- The search.
@@ -226,7 +232,7 @@ bool ApplicationHunt::start_next() {
         std::min((left_ns() - reserve) / 5 * 3, budget_seconds_ * kSecondInNs / 3));
     start(job, job < replays_
                    ? hunt_.corpus[job].plan
-                   : faults_->with_faults(options_.hunt.source.plan(seed_of(job)), time));
+                   : faults_->with_faults(options_.hunt.source.plan(seed_of(job)), time * speed_));
     return true;
 }
 
@@ -286,6 +292,7 @@ void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
                                  : described.plan_file;
     described.reproduce = "assize serve " + for_shell(plan) + options_.serve_rest;
     described.replay = tried.example->summary ? tried.example->summary->reproduce : "";
+    if (is_exact_) described.replay = "assize replay " + for_shell(described.run_folder);
     if (options_.hunt.on_new_kind) options_.hunt.on_new_kind(result());
 }
 
@@ -293,11 +300,12 @@ void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
 
 void ApplicationHunt::shrink(std::size_t kind, const std::shared_ptr<HuntedSession>& session) {
     const auto has_time = [&](const TriedPlan& like, int rounds) {
-        return left_ns() > like.example->wall_ns * rounds + pool_.pace_ns() * kConfirmingSessions;
+        return left_ns() > like.example->wall_ns * rounds + pool_.pace_ns() * confirmations_;
     };
     const TriedPlan found{.plan = effective_plan(*session), .example = session};
     // Shrink another plan only if the saved plan is unreliable and time remains.
-    const bool is_reliable = result().kinds[kind].failed_tries >= kReliableSessions;
+    const bool is_reliable =
+        result().kinds[kind].failed_tries >= (is_exact_ ? 1 : kReliableSessions);
     if (shrinks_[kind] > 0 &&
         (is_reliable || shrinks_[kind] == kShrinksOfKind || !has_time(found, 4)))
         return;
@@ -305,10 +313,12 @@ void ApplicationHunt::shrink(std::size_t kind, const std::shared_ptr<HuntedSessi
     if (has_enough_kinds()) pool_.cancel();
     const std::string signature = result().kinds[kind].failure.signature;
     const std::int64_t before = result().repeated;
-    const TriedPlan best = shrink_by_sessions(
-        found, {.run = [&](auto& plans, int tries) { try_plans(plans, tries, signature); },
-                .has_time = has_time});
-    if (best.sessions < kConfirmingSessions && shrinks_[kind] == 1 && !result().interrupted) {
+    SessionTrials trials{.run = [&](auto& plans, int tries) { try_plans(plans, tries, signature); },
+                         .has_time = has_time,
+                         .confirmations = confirmations_};
+    if (is_exact_) trials.tries = 1;
+    const TriedPlan best = shrink_by_sessions(found, trials);
+    if (best.sessions < confirmations_ && shrinks_[kind] == 1 && !result().interrupted) {
         result().sessions->notes.insert("the budget ended before a failure was fully shrunk");
     }
     if (best.failed <= result().kinds[kind].failed_tries && result().kinds[kind].tries > 0) return;
@@ -369,7 +379,7 @@ void ApplicationHunt::start(std::uint64_t job, Plan plan) {
 
 bool ApplicationHunt::has_to_stop() {
     result().wall_ns = stopwatch_.elapsed_ns();
-    if (double load = 0; getloadavg(&load, 1) == 1 && load > 2 * number_of_cores()) {
+    if (double load = 0; !is_exact_ && getloadavg(&load, 1) == 1 && load > 2 * number_of_cores()) {
         result().sessions->notes.insert(
             "the machine was overloaded, which can cause timeouts in the application. Lower -j");
     }

@@ -104,8 +104,9 @@ SessionPool::~SessionPool() {
 }
 
 bool SessionPool::has_room() const {
-    return running_.empty() || (children_.has_room() && running() < fit_in_memory_ &&
-                                since_start_.elapsed_ns() >= pace_ns_);
+    return running_.empty() ||
+           (children_.has_room() && running() < fit_in_memory_ &&
+            (options_.has_virtual_time || since_start_.elapsed_ns() >= pace_ns_));
 }
 
 sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
@@ -124,8 +125,9 @@ sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
     words.insert(words.end(), options_.command.begin(), options_.command.end());
     ChildOptions child{.file = (session->out / kSessionOutput).string()};
     // Put temporary files into the session's folder, because a killed session cannot remove the
-    // keys that it generated.
-    if (is_secure(completed(session->plan.security, session->plan.cluster))) {
+    // keys or the socket files that it generated.
+    if (options_.has_virtual_time ||
+        is_secure(completed(session->plan.security, session->plan.cluster))) {
         child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
     }
     if (const auto started = children_.start(started_, words, child, limit_ns + kNsForVerdict);

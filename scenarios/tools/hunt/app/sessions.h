@@ -57,6 +57,7 @@ public:
         /// This folder is emptied first, and then gets a subfolder for each session.
         std::filesystem::path folder;
         int size = 1;
+        bool has_virtual_time = false;  // True if `serve` contains --virtual-time.
     };
     explicit SessionPool(Options options);
     ~SessionPool();

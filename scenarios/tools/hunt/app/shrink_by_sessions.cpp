@@ -83,7 +83,7 @@ TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
     if (faults.size() > 1) improve_by(singles, FailsIn::kOneSession, best, trials);
     // Each of the following steps runs only if enough time remains for the last sessions, which
     // confirm that the shrunk plan fails.
-    if (faults.size() > 1 && trials.has_time(best, 3)) {
+    if (faults.size() > 1 && trials.tries > 1 && trials.has_time(best, 3)) {
         improve_by(singles, FailsIn::kOneSession, best, trials);
     }
     while (faults.size() > 2 && trials.has_time(best, 2)) {
@@ -95,7 +95,7 @@ TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
         improve_by(shorter, FailsIn::kAllSessions, best, trials);
     }
     std::vector<TriedPlan> last{{.plan = best.plan, .example = best.example}};
-    trials.run(last, kConfirmingSessions);
+    trials.run(last, trials.confirmations);
     if (last.front().sessions > 0) best = std::move(last.front());
     if (faults.size() > 1) {
         best.held_alone = std::ranges::min_element(singles, {}, &TriedPlan::sessions)->sessions;

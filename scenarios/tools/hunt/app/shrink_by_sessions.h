@@ -21,6 +21,8 @@ struct TriedPlan {
     std::int64_t held_alone = 0;
 };
 
+inline constexpr int kConfirmingSessions = 10;
+
 struct SessionTrials {
     /// Runs up to `tries` more sessions for each plan. The function may stop early if the time is
     /// up. It may also stop once a plan has failed in all `tries` sessions, provided that each
@@ -29,13 +31,12 @@ struct SessionTrials {
     /// Returns true if there is time to run `rounds` sessions one after another. The duration of
     /// one session is estimated from the example session of the plan `like`.
     std::function<bool(const TriedPlan& like, int rounds)> has_time;
-    int tries = 2;  // The number of sessions for each candidate.
+    int tries = 2;                            // The number of sessions for each candidate.
+    int confirmations = kConfirmingSessions;  // The number of sessions for the shrunk plan.
 };
 
-inline constexpr int kConfirmingSessions = 10;
-
 /// Returns a plan with fewer and shorter faults that has the same failure. The session counts in
-/// the result come from kConfirmingSessions additional sessions. If the time ran out before these
+/// the result come from `confirmations` additional sessions. If the time ran out before these
 /// sessions, the counts come from the last shrinking step.
 ///
 /// A real application is not deterministic, so each candidate runs in several sessions. A candidate

@@ -71,6 +71,7 @@ struct Guest {
     int threads_started = 0;
     std::uint16_t ports_chosen = 0;
     std::int64_t bytes_mapped = 0;
+    std::int64_t bytes_of_stacks = 0;
     std::int64_t connections = 0;
     /// The number of calls since all threads last waited, and the time of the latest call.
     std::int64_t calls_in_a_row = 0;

@@ -34,6 +34,9 @@ struct SupervisorOptions {
     /// The number of calls in a row that take no time and let no other thread run. The count starts
     /// again when all threads of the program wait. The limit lets time pass in a busy loop.
     std::int64_t free_calls = 0;
+    /// If true, the addresses of the threads' stacks do not depend on the program's other memory.
+    /// Some libraries seed their random numbers with such an address.
+    bool separates_stacks = false;
     /// If true, the supervisor fills Supervisor::outside, keeps the programs from the machine's
     /// Unix domain sockets, and labels their connections for program_at().
     bool tracks_connections = false;

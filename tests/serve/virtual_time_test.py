@@ -28,9 +28,8 @@ asyncio.run(main())
 class VirtualTimeTest(VirtualSessions):
     def test_a_failure_of_a_python_program_repeats_even_with_more_logging(self):
         verdict = self.assert_repeats(1, DEBIAN_PYTHON, BILLING / "billing.py")
-        source = (BILLING / "billing.py").read_text().replace(
-            "        consumer.commit", "        print('got', time.time(), 'x' * 999)\n"
-            "        consumer.commit")
+        source = "import logging\n" + (BILLING / "billing.py").read_text().replace(
+            "consumer.commit", "logging.error('got %s', order.offset()); consumer.commit")
         (self.folder / "logs.py").write_text(source)
         again, output = self.session(1, BILLING / "scenario.toml", "--virtual-time", "--",
                                      DEBIAN_PYTHON, self.folder / "logs.py", 45_000)

@@ -170,12 +170,17 @@ Answer sync_mapping(Call& call) {
 }
 
 /// Chooses the address of a mapped file. The kernel's choice would depend on the file system, since
-/// only some align large files for huge pages.
+/// only some align large files for huge pages. See also SupervisorOptions::separates_stacks.
 Answer map_file(Call& call) {
     constexpr std::int64_t kFirstAddress = 0x5000'0000'0000, kHugePage = 2 << 20;
-    if (call[0] != 0 || (call[3] & MAP_ANONYMOUS) != 0 || call[1] < kHugePage) return kExecute;
-    const std::int64_t address = kFirstAddress + call.guest.bytes_mapped;
-    call.guest.bytes_mapped += (call[1] / kHugePage + 1) * kHugePage;
+    constexpr std::int64_t kFirstStack = 0x6000'0000'0000;
+    const bool is_stack =
+        (call[3] & MAP_STACK) != 0 && call.guest.supervisor.options.separates_stacks;
+    const bool is_large_file = (call[3] & MAP_ANONYMOUS) == 0 && call[1] >= kHugePage;
+    if (call[0] != 0 || (!is_stack && !is_large_file)) return kExecute;
+    std::int64_t& used = is_stack ? call.guest.bytes_of_stacks : call.guest.bytes_mapped;
+    const std::int64_t address = (is_stack ? kFirstStack : kFirstAddress) + used;
+    used += (call[1] / kHugePage + 1) * kHugePage;
     return call.execute({{0, address}});
 }
 

@@ -98,6 +98,7 @@ VirtualTimeRunner::VirtualTimeRunner(CommandSetup setup, const PrivateFolder& so
             supervisor::SupervisorOptions{.sockets = sockets,
                                           .call_log = log_.parent_path() / kCallsFile,
                                           .free_calls = kFreeCallsOfCommand,
+                                          .separates_stacks = true,
                                           .tracks_connections = true});
         for (pollfd jobs{mailbox_.descriptor(), POLLIN, 0}; machine_; mailbox_.run_jobs())
             poll(&jobs, 1, -1);

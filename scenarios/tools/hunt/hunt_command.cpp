@@ -271,18 +271,17 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
         serve.push_back("--speed=" + settings.speed);
         rest += " --speed " + for_shell(settings.speed);
     }
+    if (settings.virtual_time) rest += " " + serve.emplace_back("--virtual-time");
     if (settings.strict) serve.emplace_back("--strict");
     for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
     for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
-    // The command that reproduces a session is a hunt with one run. The seed alone is not enough,
-    // because the faults also depend on the requests that a hunt observes in its first session.
-    hunt.source.reproduce = hunts_of_one_run(hunt);
     SessionPool::Options sessions{
         .serve = std::move(serve),
         .command = settings.command,
         .folder = settings.folder(hunt.shard) /
                   fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
-        .size = hunt.workers};
+        .size = hunt.workers,
+        .has_virtual_time = settings.virtual_time};
     return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
 }
 
@@ -356,6 +355,8 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
         return print_error(ExitCode::kUsage, "--screen needs --on or --clients");
     if (!settings.command.empty()) return run_application_hunt(settings, common);
     if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
+    if (settings.virtual_time)
+        return print_error(ExitCode::kUsage, "--virtual-time needs -- COMMAND");
     const std::unique_ptr<Ranks> ranks = settings.join_ranks();
     // Under MPI, the default is one shard and one worker, because the ranks share all seeds and
     // mpirun starts one rank for each core.

@@ -12,6 +12,7 @@
 #include "checkers/core/clients_summary.h"
 #include "checkers/core/delivery_summary.h"
 #include "checkers/core/property_table.h"
+#include "checkers/core/responsibility.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/core/service_limit.h"
 #include "sim/enum_names.h"
@@ -88,6 +89,9 @@ struct PropertyVerdict {
     /// first case. For a liveness guarantee, the name also says what is stuck, for example
     /// "consumer-behind of orders-0".
     std::vector<std::string> anomalies = {};
+    /// The party that is responsible for the first case. Set only in a session with real clients.
+    /// If a check of a real client does not set this field, the party is reported as unknown.
+    std::optional<Responsibility> responsible = std::nullopt;
 
     /// Returns true if the run has a violation of this guarantee. This includes a violation that is
     /// reported as undecided because of its known cause (see CaveatInfo::is_open()).

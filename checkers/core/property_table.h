@@ -9,8 +9,9 @@ namespace assize::checkers {
 /// The guarantees that the checkers verify, sorted by name.
 // clang-format off
 enum class Property : std::uint8_t {
-    kAppAtLeastOnce, kAppAtMostOnce, kAppProgress,
+    kAppAtLeastOnce, kAppAtMostOnce, kAppOrder, kAppProgress,
     kAtomicity,
+    kClientProtocol,
     kBrokerLifecycle, kMetadataDurable, kOneLeaderPerEpoch, kQuorumProtocol,
     kAtLeastOnce, kAtMostOnce, kExactlyOnce, kNoPhantom,
     kAckedSurvives,
@@ -27,7 +28,8 @@ enum class Property : std::uint8_t {
     kTransactionProtocol,
 };
 
-/// The category of a guarantee, which is the part of its name before the dot.
+/// The category of a guarantee, which is the part of its name before the dot. The exception is
+/// client.protocol, whose category is kApp.
 enum class PropertyCategory : std::uint8_t {
     kApp,  // These guarantees are checked only in sessions with real clients.
     kAtomicity, kControl, kDelivery, kDurability, kGroup, kIsolation,

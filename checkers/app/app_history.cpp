@@ -26,8 +26,8 @@ void AppHistory::on_event(const Events& event) {
     } else if (const auto* ended = event.as<model::AppEnded>()) {
         if (ended->is_complete) completed_ = now;
         using enum model::AppEnd;
-        was_stopped_idle_ =
-            ended->reason == kCaughtUp || ended->reason == kIdle || ended->reason == kNoProgress;
+        has_passed_all_ = ended->reason == kCaughtUp || ended->reason == kIdle;
+        was_stopped_idle_ = has_passed_all_ || ended->reason == kNoProgress;
     } else if (event.as<model::FaultBegan>()) {
         faults_.push_back(now);
     } else if (const auto* state = event.as<model::TransactionStateChanged>()) {

@@ -68,6 +68,8 @@ public:
     const std::optional<Moment>& completed() const { return completed_; }
     /// Returns true if Assize stopped the application because the application was idle.
     bool was_stopped_idle() const { return was_stopped_idle_; }
+    /// Returns true if Assize stopped the application after it had reached the end of its input.
+    bool has_passed_all() const { return has_passed_all_; }
 
 private:
     void on_identified(const model::RecordIdentified& fact);
@@ -86,6 +88,7 @@ private:
     std::multimap<std::int64_t, sim::EventId> timeouts_;
     std::optional<Moment> completed_;
     bool was_stopped_idle_ = false;
+    bool has_passed_all_ = false;
 };
 
 }  // namespace assize::checkers::app

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/app/comparison.h"
+#include "checkers/app/order.h"
 #include "checkers/app/story.h"
 #include "checkers/explain/impact/impact_totals.h"
 
@@ -241,6 +242,7 @@ void add_app_verdict(const AppSetup& setup, const AppHistory& history, const Run
     for (const Delivery& each : all) found.push_back(compare(each, all, traffic));
     for (const Property each : {Property::kAppAtLeastOnce, Property::kAppAtMostOnce})
         add_property(each, all, found, traffic, verdict);
+    add_order(traffic, verdict);
     for (Comparison& each : found) verdict.deliveries.push_back(std::move(each.summary));
     if (auto check = missing_check(traffic, all))
         verdict.missing_checks.push_back(std::move(*check));

@@ -7,8 +7,8 @@
 
 namespace assize::checkers::app {
 
-/// Adds app.at-least-once and app.at-most-once to the verdict of a run with real clients, together
-/// with their impacts, summaries and missing checks. Then recomputes the overall result.
+/// Adds app.at-least-once, app.at-most-once and app.order to the verdict of a run with real
+/// clients, with their impacts, summaries and missing checks. Then recomputes the overall result.
 ///
 /// The cluster's own delivery guarantees, such as exactly-once, also depend on the application.
 /// They become undecided unless the checks of the application passed.

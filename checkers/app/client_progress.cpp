@@ -29,7 +29,7 @@ void ClientProgress::on_fault_ended(std::int64_t fault, Moment now) {
 
 void ClientProgress::on_request(const RequestOrigin& origin) {
     clients_.insert(origin.client);
-    connections_.try_emplace(origin.socket, Connection{origin.copy});
+    connections_.try_emplace(origin.socket, Connection{origin});
 }
 
 void ClientProgress::on_closed(std::uint32_t socket, ClosedBy by) {
@@ -40,7 +40,7 @@ void ClientProgress::on_closed(std::uint32_t socket, ClosedBy by) {
 }
 
 void ClientProgress::on_copy_ended(std::int32_t copy) {
-    std::erase_if(connections_, [&](const auto& each) { return each.second.copy == copy; });
+    std::erase_if(connections_, [&](const auto& each) { return each.second.origin.copy == copy; });
 }
 
 void ClientProgress::on_progress(sim::Instant now, std::int32_t copy) {
@@ -77,11 +77,45 @@ sim::Duration ClientProgress::stalled_for(sim::Instant now) const {
     return stalled;
 }
 
+sim::Duration ClientProgress::idle_for(const Waiting& waiting, sim::Instant now) const {
+    const std::int32_t copy = waiting.work.origin.copy;
+    const sim::Instant since = std::max(waiting.seen_first, waiting.work.advanced.at);
+    // One instance of the application (a `copy`) is a single program. Its consumer may be waiting
+    // for its producer, or for other work that appears in the application's report file. Progress
+    // in any of these therefore resets the idle time.
+    return now - (copy > 0 ? std::max({since, progress_of(copy), progress_of(0)}) : since);
+}
+
+sim::Duration ClientProgress::longest_wait(sim::Instant now) const {
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& [key, waiting] : waiting_) {
+        if (waiting.work.is_certain && still_runs(waiting.work, Command::kRuns))
+            longest = std::max(longest, idle_for(waiting, now));
+    }
+    return std::min(longest, healthy_for(now));
+}
+
+bool ClientProgress::has(Work kind) const {
+    return std::ranges::any_of(waiting_, [&](const auto& each) {
+        const UnfinishedWork& work = each.second.work;
+        return (kind == Work::kAny || work.is_awaited) && still_runs(work, Command::kRuns);
+    });
+}
+
 /// Returns true if the client that started `work` is still running. If the cluster has closed the
 /// client's connection, we cannot see whether the client hangs or has exited. We then assume that
 /// the client hangs if the user's command is still running, and has made no progress since `work`
 /// last advanced.
 bool ClientProgress::still_runs(const UnfinishedWork& work, Command command) const {
+    // A consumer that has lost its group may close the connection to the coordinator, and keep its
+    // other connections.
+    const auto is_its = [&](const auto& each) {
+        const RequestOrigin& origin = each.second.origin;
+        return each.second.is_open && origin.copy == work.origin.copy &&
+               origin.client == work.origin.client;
+    };
+    if (work.is_awaited && work.origin.copy > 0 && std::ranges::any_of(connections_, is_its))
+        return true;
     const auto found = connections_.find(work.origin.socket);
     if (found == connections_.end()) return false;
     if (found->second.is_open || work.origin.copy > 0) return true;
@@ -95,14 +129,7 @@ void ClientProgress::stop(sim::Instant now, sim::Duration patience, Command comm
     for (auto& [key, waiting] : waiting_) {
         const UnfinishedWork& work = waiting.work;
         if (!still_runs(work, command)) continue;
-        sim::Instant since = std::max(waiting.seen_first, work.advanced.at);
-        // One instance of the application (a `copy`) is a single program. Its consumer may be
-        // waiting for its producer, or for other work that appears in the application's report
-        // file. Progress in any of these therefore resets the idle time.
-        if (work.origin.copy > 0) {
-            since = std::max({since, progress_of(work.origin.copy), progress_of(0)});
-        }
-        waiting.idle = now - since;
+        waiting.idle = idle_for(waiting, now);
         waiting.idle_while_healthy = std::min(waiting.idle, healthy_for(now));
         if (work.is_certain && waiting.idle_while_healthy >= patience) {
             stuck_.push_back(waiting);
@@ -116,11 +143,13 @@ void ClientProgress::describe(const Waiting& waiting, PropertyVerdict& verdict) 
     const UnfinishedWork& work = waiting.work;
     verdict.summary = fmt::format("{} {}", work.origin.client, work.what);
     const bool has_app = verdict.promise == Promise::kPromised;
-    verdict.expected = fmt::format("progress within {} on a healthy cluster",
+    verdict.expected = fmt::format("progress within {} while its brokers are available",
                                    has_app ? "its timeout" : whole_seconds(*patience_));
     verdict.observed =
-        fmt::format("none for {} until it was stopped; the cluster was healthy for the last {}",
+        fmt::format("none for {} until it was stopped; its brokers were available for the last {}",
                     whole_seconds(waiting.idle), whole_seconds(waiting.idle_while_healthy));
+    verdict.responsible = work.responsible;
+    verdict.responsible->client = work.origin.client;
     verdict.witness = work.witness;
     verdict.witness.push_back({work.advanced.event, "its last step"});
     keep_few(verdict.witness);
@@ -151,9 +180,11 @@ PropertyVerdict ClientProgress::verdict(Promise promise) const {
         std::set<std::string> names;
         for (const Waiting& each : stuck_) names.insert(each.work.origin.client);
         verdict.cases = std::max<std::int64_t>(1, std::ssize(names));
-        if (stuck_.empty()) verdict.summary = *lacks_;
+        if (stuck_.empty())
+            verdict.summary = *lacks_ + (cases.empty() ? "" : "; " + verdict.summary);
     } else if (!doubtful_.empty()) {
         verdict.status = Status::kUndecided;
+        verdict.responsible.reset();
         verdict.cases = std::ssize(doubtful_);
     }
     return verdict;

@@ -31,11 +31,16 @@ struct UnfinishedWork {
     Moment advanced;       // The last time that the work advanced.
     std::vector<WitnessStep> witness = {};
     bool is_certain = true;  // False if a correct client may leave this work unfinished.
+    /// True for work that concerns the client's place in its group. The session must wait for such
+    /// work even if all input has been processed.
+    bool is_awaited = false;
+    Responsibility responsible = {
+        Party::kUnknown, "the requests do not show whether the library or the application stopped"};
 };
 
 /// Checks the guarantee app.progress: on a healthy cluster, the unfinished work of every running
-/// real client must advance. The cluster is healthy if it was not impaired at the last call of
-/// observe(), and no fault is active in the cluster or in the application.
+/// real client must advance. The cluster is healthy if it was available to the clients at the last
+/// call of observe(), and no fault that could hinder them is active.
 /// Units: all times are virtual time.
 class ClientProgress {
 public:
@@ -43,6 +48,7 @@ public:
 
     void on_fault_began(std::int64_t fault) { faults_.insert(fault); }
     void on_fault_ended(std::int64_t fault, Moment now);
+    bool has_seen_fault() const { return !faults_.empty() || last_fault_end_ != sim::EventId(0); }
 
     // --- The clients.
 
@@ -54,13 +60,19 @@ public:
     /// Notes that a client has written, fetched or committed something new.
     void on_progress(sim::Instant now, std::int32_t copy = 0);
 
-    enum class Cluster : bool { kImpaired, kWhole };
+    enum class Cluster : bool { kImpaired, kAvailable };
     /// Updates the health of the cluster and the list of all unfinished work. Must be called
     /// periodically.
     void observe(sim::Instant now, Cluster cluster, const std::vector<UnfinishedWork>& all);
 
     /// Returns how long the cluster has been healthy without any client making progress.
     sim::Duration stalled_for(sim::Instant now) const;
+    /// Returns the longest time for which work that a running client must certainly continue has
+    /// not advanced on a healthy cluster. Other clients may have made progress in that time.
+    sim::Duration longest_wait(sim::Instant now) const;
+    /// Returns true if a running client has unfinished work, or work with `is_awaited`.
+    enum class Work : bool { kAny, kAwaited };
+    bool has(Work kind) const;
 
     // --- The end of the session. A client that exits by itself never counts as stuck.
 
@@ -84,11 +96,12 @@ private:
         sim::Duration idle_while_healthy = sim::Duration::zero();
     };
     struct Connection {
-        std::int32_t copy;
+        RequestOrigin origin;
         bool is_open = true;
     };
     sim::Instant progress_of(std::int32_t copy) const;
     sim::Duration healthy_for(sim::Instant now) const;
+    sim::Duration idle_for(const Waiting& waiting, sim::Instant now) const;
     bool still_runs(const UnfinishedWork& work, Command command) const;
     void describe(const Waiting& waiting, PropertyVerdict& verdict) const;
 

@@ -37,7 +37,8 @@ bool leads_to(const std::string& from, const std::string& to, const std::vector<
     std::set<std::string> reached{from};
     for (std::size_t round = 0; round < all.size(); ++round) {
         for (const Delivery& each : all) {
-            if (!each.to.empty() && reached.contains(each.from)) reached.insert(each.to);
+            if (each.to.empty() || !reached.contains(each.from)) continue;
+            for (const std::string& topic : each.topics()) reached.insert(topic);
         }
     }
     return reached.contains(to);
@@ -59,6 +60,10 @@ public:
         const bool is_complete = traffic_.history.completed().has_value();
         if (delivery_.from.empty()) return is_complete;
         if (traffic_.is_committed(input, groups_)) return true;
+        // A consumer that waits at the end of the log will not return to a record that it skipped.
+        if (traffic_.history.has_passed_all() && !delivery_.is_default &&
+            traffic_.fetches_of(input).empty())
+            return true;
         // If the scenario does not declare the delivery, the application may be a test that reads
         // only a few records and exits. Its exit therefore does not make an input due.
         if (!is_complete || delivery_.is_default) return false;
@@ -161,7 +166,9 @@ private:
     }
 
     void add_share_of(const Delivery& other, const std::vector<Delivery>& all) {
-        if (other.to.empty() || other.to != delivery_.to || other.from == delivery_.from) return;
+        const std::vector<std::string> topics = delivery_.topics(), others = other.topics();
+        const bool shares_topic = std::ranges::find_first_of(topics, others) != topics.end();
+        if (other.to.empty() || !shares_topic || other.from == delivery_.from) return;
         if (!sources_.insert(other.from).second) return;
         // `other` may have the same input records as this delivery. This happens if its inputs are
         // the IDs that the application reported as accepted, or if records flow from one of the two
@@ -169,7 +176,8 @@ private:
         const bool is_separate = !other.from.empty() &&
                                  !leads_to(other.from, delivery_.from, all) &&
                                  !leads_to(delivery_.from, other.from, all);
-        const bool is_first = &other < &delivery_ && other.at_least_once && !delivery_.from.empty();
+        const bool is_first = &other < &delivery_ && other.at_least_once &&
+                              !delivery_.from.empty() && others == topics;
         const std::vector<Item> inputs = traffic_.inputs_of(other);
         const Deadline deadline(other, traffic_, inputs);
         for (Items rest = inputs; !rest.empty();) {
@@ -279,7 +287,7 @@ private:
 
     /// Returns the reason why neither guarantee can be checked completely, if there is one.
     std::string common_doubt() const {
-        for (const std::string& topic : {delivery_.from, delivery_.to}) {
+        for (const std::string& topic : {delivery_.from, delivery_.topics().front()}) {
             const bool is_needed = topic == delivery_.from || sum_.records == 0;
             if (is_needed && !topic.empty() && !traffic_.run.setup().topic(topic))
                 return fmt::format("the topic {} never existed", topic);

@@ -44,9 +44,10 @@ public:
                                                               : why_passed(commit);
         add_final_read();
         keep_few(verdict_.witness);
-        if (!of_cluster && commit == kNoEvent && traffic_.history.was_stopped_idle())
+        const bool is_skipped = !delivery_.from.empty() && fetches_.empty();
+        if (!of_cluster && commit == kNoEvent && traffic_.history.was_stopped_idle() && !is_skipped)
             cause += ". Assize stopped the idle application: raise app.timeout if it needs longer";
-        const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(to);
+        const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(delivery_.topics()[0]);
         return lacks_topic && case_.outputs.empty() ? "the topic " + to + " never existed" : cause;
     }
 
@@ -184,7 +185,8 @@ private:
             if (!fetches_.empty())
                 return "the cluster gave the application another record at that offset, and lost "
                        "it later";
-            if (commit == kNoEvent) return "the application ended without fetching it";
+            if (commit == kNoEvent && !traffic_.history.has_passed_all())
+                return "the application ended without fetching it";
             return "the application never fetched it: begin with auto.offset.reset=earliest, and "
                    "commit only the offsets of records that were processed";
         }
@@ -230,7 +232,7 @@ private:
     }
 
     void add_final_read() {
-        const std::uint32_t partition = book_.find_partition(delivery_.to + "-0");
+        const std::uint32_t partition = book_.find_partition(delivery_.topics()[0] + "-0");
         const state::ReadSpan* span = book_.read_spans().final_of(partition);
         if (span) step(span->final_read, "it is in no partition");
     }
@@ -252,6 +254,7 @@ private:
     std::string why_redone(const Item& first, const Item& second) {
         const bool is_in_transaction = add_output(first, "the first");
         add_output(second, "the second");
+        if (first.is_assumed) return "the application went back behind the offset in app.offsets";
         const auto is_between = [&](const Fetch& each) {
             return each.event > fetches_.front().event && each.event < second.event;
         };

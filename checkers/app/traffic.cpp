@@ -39,6 +39,15 @@ std::vector<std::string> by_first_use(std::vector<std::pair<sim::EventId, std::s
 
 }  // namespace
 
+std::vector<std::string> Delivery::topics() const {
+    std::vector<std::string> all;
+    for (std::size_t begin = 0, end = 0; end != to.npos; begin = end + kOr.size()) {
+        end = to.find(kOr, begin);
+        all.push_back(to.substr(begin, end - begin));
+    }
+    return all;
+}
+
 Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
                  const RunState& run_state)
     : setup(app_setup),
@@ -57,7 +66,7 @@ Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
 // --- Inputs and outputs.
 
 std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
-    if (!delivery.from.empty()) return records_of(delivery.from, delivery);
+    if (!delivery.from.empty()) return by_identity(records_of({delivery.from}, delivery));
     std::vector<Item> items;
     for (const AppHistory::Accepted& each : history.accepted())
         items.push_back({each.identity, Presence::kPresent, each.line.event});
@@ -65,10 +74,10 @@ std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
 }
 
 std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
-    if (!delivery.to.empty()) return records_of(delivery.to, delivery);
+    std::vector<Item> items = assumed_outputs(delivery);
+    for (const Item& each : records_of(delivery.topics(), delivery)) items.push_back(each);
     const auto lines = history.processed().find({delivery.group, delivery.from});
-    if (lines == history.processed().end()) return {};
-    std::vector<Item> items;
+    if (lines == history.processed().end()) return by_identity(std::move(items));
     for (const AppHistory::Processed& each : lines->second) {
         const std::uint32_t partition =
             book.find_partition(fmt::format("{}-{}", delivery.from, each.partition));
@@ -81,14 +90,37 @@ std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
     return by_identity(std::move(items));
 }
 
-std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& delivery) const {
+/// Returns an output for each input below the offset at which its group started. The scenario says
+/// that such an input has been delivered already, so another output is a repetition.
+std::vector<Item> Traffic::assumed_outputs(const Delivery& delivery) const {
+    std::vector<Item> items;
+    if (setup.start_offsets.empty()) return items;
+    for (const Item& input : records_of({delivery.from}, delivery)) {
+        const auto is_past = [&](const auto& group) {
+            const auto start = group.second.find(book.partition_name(input.partition));
+            return (delivery.group.empty() || delivery.group == group.first) &&
+                   start != group.second.end() && input.offset < start->second;
+        };
+        if (input.presence <= Presence::kUnknown &&
+            std::ranges::any_of(setup.start_offsets, is_past))
+            items.push_back({.identity = input.identity,
+                             .presence = Presence::kPresent,
+                             .event = input.event,
+                             .is_assumed = true});
+    }
+    return items;
+}
+
+std::vector<Item> Traffic::records_of(const std::vector<std::string>& topics,
+                                      const Delivery& delivery) const {
     const state::Sends& sends = book.sends();
     std::vector<Item> items;
     for (std::uint32_t producer = 0; producer < sends.producers(); ++producer) {
         for (state::SendRef ref{producer, 0}; ref.number < sends.of(producer).size();
              ++ref.number) {
             const state::Send send = sends.at(ref);
-            if (!send.invoked_at_all() || book.word(send.topic) != topic) continue;
+            if (!send.invoked_at_all() || !std::ranges::count(topics, book.word(send.topic)))
+                continue;
             const std::uint32_t identity =
                 history.identity_of(sends.producer_name(producer), ref.number);
             const bool is_identified = delivery.group.empty() && identity != state::kNoNumber;
@@ -109,7 +141,7 @@ std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& 
             if (item.presence == Presence::kUnwritten) items.push_back(item);
         }
     }
-    return by_identity(std::move(items));
+    return items;
 }
 
 Presence Traffic::presence_of(const state::RecordLocation& location) const {
@@ -242,6 +274,7 @@ std::optional<Delivery> Traffic::apparent_pipeline() const {
 }
 
 std::string Traffic::name_of(const Item& item) const {
+    if (item.is_assumed) return "an offset from before the start";
     if (item.partition != state::kNoNumber)
         return fmt::format("{}@{}", book.partition_name(item.partition), item.offset);
     return item.send.known() ? book.name_of(item.send) : "a partition that never existed";

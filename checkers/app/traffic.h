@@ -19,7 +19,8 @@ struct Delivery {
     /// The input topic. If this name is empty, the inputs are the record IDs that the application
     /// lists as accepted in its report file.
     std::string from;
-    /// The output topic. If empty, the outputs are the records that `group` reports as processed.
+    /// The output topic, or several topics that are joined by kOr. If empty, the outputs are the
+    /// records that `group` reports as processed.
     std::string to;
     std::string group = {};
     bool at_least_once = true;
@@ -27,6 +28,12 @@ struct Delivery {
     /// True if the scenario does not declare this delivery, and Assize inferred it from the
     /// application's report file.
     bool is_default = false;
+    enum class Order : std::uint8_t { kNone, kKey, kPartition };
+    Order order = Order::kNone;
+
+    static constexpr std::string_view kOr = " or ";
+    /// Returns the topics in `to`, or a single empty name if `to` is empty.
+    std::vector<std::string> topics() const;
 };
 
 struct AppSetup {
@@ -39,6 +46,10 @@ struct AppSetup {
     std::set<std::string> simulated_groups = {};
     /// The topics that did not get all their planned records from the scenario's producers.
     std::set<std::string> partly_fed = {};
+    /// The committed offsets that the application found at its start, by group and by partition.
+    std::map<std::string, std::map<std::string, std::int64_t>> start_offsets = {};
+    /// The position of each ID among the `sending` lines of the application's report file.
+    std::map<std::string, std::int64_t> sending = {};
 };
 
 /// Whether a consumer with isolation.level=read_committed can read a record at the end of the run.
@@ -67,6 +78,9 @@ struct Item {
     std::uint32_t partition = state::kNoNumber;
     std::uint32_t written = state::kNoNumber;  // An index into Logs::written().
     std::int64_t offset = state::kNoOffset;
+    /// True for the output that is assumed for an input below the offset at which its group
+    /// started.
+    bool is_assumed = false;
 };
 
 /// A record in a response to a real consumer.
@@ -115,7 +129,9 @@ public:
     const state::Ledger& book;
 
 private:
-    std::vector<Item> records_of(const std::string& topic, const Delivery& delivery) const;
+    std::vector<Item> records_of(const std::vector<std::string>& topics,
+                                 const Delivery& delivery) const;
+    std::vector<Item> assumed_outputs(const Delivery& delivery) const;
     Presence presence_of(const state::RecordLocation& location) const;
 
     std::vector<std::vector<const state::ReadSpan*>> spans_;  // By partition.

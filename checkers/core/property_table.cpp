@@ -16,7 +16,7 @@ constexpr auto kPropertyTable = std::to_array<PropertyRow>({
     {Property::kAppOrder, "app.order", PropertyCategory::kApp,
      "a real application keeps the order of its records, by key or by partition"},
     {Property::kAppProgress, "app.progress", PropertyCategory::kApp,
-     "a real client that still runs continues its unfinished work on a healthy cluster"},
+     "a real client that still runs continues its work while the brokers it needs are available"},
     {Property::kAtomicity, "atomicity.transaction", PropertyCategory::kAtomicity,
      "all writes of a transaction take effect, or none of them"},
     {Property::kClientProtocol, "client.protocol", PropertyCategory::kApp,

@@ -146,6 +146,10 @@ std::optional<std::string> MessageChoice::topic_of(const RequestItem& item) cons
 /// If the fault applies to responses, the broker executes all items. A Produce request with acks=0
 /// has no response, so the broker closes the connection instead.
 ///
+/// With Fate::kThrottle, the broker executes the request and only sets the throttle time. It then
+/// mutes the connection for that time (KIP-219).
+/// Departs: Kafka sends no records in a throttled Fetch response.
+///
 /// An incremental Fetch request does not name its partitions, so the fault could not select them.
 /// While the fault lasts, the brokers therefore force the client to send full Fetch requests. They
 /// act as if they had evicted its fetch session and had no room for a new session (KIP-227).
@@ -237,6 +241,12 @@ HandlerResult InventedAnswers::answer(sim::Fiber& fiber, const model::rpc::Reque
     // Decide which items (such as partitions) get the error, and execute the request where
     // necessary. The handler `next` can block, so the fault may have ended when `next` returns.
     SplitRequest parts = split(context.header, body);
+    if (const fault::Message& message = choice_->message(); message.fate == Fate::kThrottle) {
+        HandlerResult executed = next(fiber, context, body);
+        std::vector<std::byte> frame = HandlerResult(executed).take_frame();
+        if (parts.taken.empty() || frame.empty() || !choice_->takes()) return executed;
+        return with_errors(context, std::move(frame), {}, error_, message.by).result;
+    }
     if (parts.taken.empty()) return next(fiber, context, body);
     const auto produce = request_if<wire::ProduceRequest>(context.header, body);
     const bool has_response = !produce || produce->acks != 0;
@@ -293,7 +303,8 @@ sim::Verdict verdict_of(const fault::Message& message) {
         case Fate::kDelay: return sim::Verdict::delayed(message.by);
         case Fate::kHold: return sim::Verdict::hold();
         case Fate::kCorrupt: return sim::Verdict::corrupt(1);
-        case Fate::kError: break;
+        case Fate::kError:
+        case Fate::kThrottle: break;
     }
     return sim::Verdict::pass();
 }
@@ -305,6 +316,7 @@ std::string_view verb_of(const fault::Message& message) {
         case Fate::kHold: return "hold";
         case Fate::kCorrupt: return "flip a bit of";
         case Fate::kError: return message.side == Side::kRequest ? "answer" : "replace";
+        case Fate::kThrottle: return "throttle";
     }
     return "?";
 }
@@ -329,7 +341,7 @@ std::string words_of(const fault::Message& message, const Names& from, const Nam
     if (message.partition) what += " for " + *message.partition;
     if (!from.empty()) what += " from " + in_words(from);
     if (!to.empty()) what += " to " + in_words(to);
-    if (message.fate == Fate::kDelay) what += " by " + to_words(message.by);
+    if (message.by != sim::Duration::zero()) what += " by " + to_words(message.by);
     if (message.error) what += " with " + *message.error;
     if (message.chance) what += ", with a chance of " + to_words(*message.chance);
     return what;
@@ -373,9 +385,11 @@ Effect of_answers(Effect effect, const std::shared_ptr<MessageChoice>& choice, c
     const fault::Message& message = choice->message();
     const bool names_clients =
         !(message.side == Side::kRequest ? message.from : message.to).empty();
-    const auto interceptor = std::make_shared<const model::rpc::Interceptor>(
-        InventedAnswers(world, choice, *fault::find_api_errors(message.api)->find(*message.error),
-                        world.hosts(names_clients ? Names() : world.nodes())));
+    const fault::ApiError error = message.error
+                                      ? *fault::find_api_errors(message.api)->find(*message.error)
+                                      : fault::ApiError{};
+    const auto interceptor = std::make_shared<const model::rpc::Interceptor>(InventedAnswers(
+        world, choice, error, world.hosts(names_clients ? Names() : world.nodes())));
     effect.act = [&world, interceptor] {
         world.model_cluster().interceptors().push_back(interceptor);
     };
@@ -391,7 +405,7 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
     if (std::ranges::count(fault::api_names(), message.api) == 0) {
         return sim::Failure(fmt::format("Kafka has no API '{}'", message.api));
     }
-    if (const auto wrong = message.errors(); message.fate == Fate::kError && !wrong.empty()) {
+    if (const auto wrong = message.errors(); message.is_in_broker() && !wrong.empty()) {
         return sim::Failure(wrong.front().message);
     }
     const auto from = TRY(anybody_or(world, message.from));
@@ -410,15 +424,14 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
     // A fault with a `count` ends once it has affected that many messages. The exception is a fault
     // that holds messages back, because ending it would release the held messages.
     if (message.count && message.fate != Fate::kHold) {
-        const sim::Duration rest =
-            message.fate == Fate::kDelay ? message.by : sim::Duration::zero();
-        effect.when_used_up = [choice, rest, &simulation = world.simulation()](const auto& end) {
+        effect.when_used_up = [choice, rest = message.by,
+                               &simulation = world.simulation()](const auto& end) {
             choice->on_last(
                 [&simulation, rest, end] { simulation.at(simulation.now() + rest, end); });
         };
     }
-    return message.fate == Fate::kError ? of_answers(std::move(effect), choice, world)
-                                        : of_frames(std::move(effect), choice, tools);
+    return message.is_in_broker() ? of_answers(std::move(effect), choice, world)
+                                  : of_frames(std::move(effect), choice, tools);
 }
 
 }  // namespace

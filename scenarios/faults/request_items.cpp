@@ -236,7 +236,8 @@ SplitRequest split_request(const wire::RequestHeader& header, wire::Reader body,
 
 ResponseWithErrors with_errors(const model::rpc::RequestContext& context,
                                std::vector<std::byte> frame, const std::vector<RequestItem>& items,
-                               fault::ApiError error) {
+                               fault::ApiError error, sim::Duration throttle) {
+    const std::int64_t throttle_ms = std::min<std::int64_t>(sim::whole_ms(throttle), INT32_MAX);
     const wire::RequestHeader& header = context.header;
     ResponseWithErrors made{model::rpc::HandlerResult::none(), {}};
     visit_request_of(header, [&]<class Request>(const Request&) {
@@ -249,6 +250,9 @@ ResponseWithErrors with_errors(const model::rpc::RequestContext& context,
         }
         for (const RequestItem& item : items)
             made.replaced.push_back(put_error(response, item, error));
+        if constexpr (requires { response.throttle_time_ms; }) {
+            if (throttle_ms > 0) response.throttle_time_ms = static_cast<std::int32_t>(throttle_ms);
+        }
         made.result = model::rpc::HandlerResult::with(context, response);
     });
     return made;

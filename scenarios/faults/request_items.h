@@ -54,11 +54,13 @@ struct ResponseWithErrors {
 
 /// Sets an error on the given items in a response frame, and adds any items that are missing. An
 /// empty frame counts as a response without items. An error that concerns a whole group,
-/// transactional id or request is also set at that outer level of the response.
+/// transactional id or request is also set at that outer level of the response. If `throttle`
+/// is not zero, it replaces the throttle time of the response.
 /// Requires: split_request() has taken the items from the request of `context`.
 /// Departs: Old versions of the API get the error unchanged. Kafka would map it to an older error.
 ResponseWithErrors with_errors(const model::rpc::RequestContext& context,
                                std::vector<std::byte> frame, const std::vector<RequestItem>& items,
-                               fault::ApiError error);
+                               fault::ApiError error,
+                               sim::Duration throttle = sim::Duration::zero());
 
 }  // namespace assize::scenarios

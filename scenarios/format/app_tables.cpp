@@ -8,6 +8,7 @@
 
 #include "model/metadata/topic_name.h"
 #include "scenarios/format/tables.h"
+#include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
 
 namespace assize::scenarios::format {
@@ -17,6 +18,7 @@ namespace {
 constexpr std::array kUntilWords{"caught_up", "exit"};
 
 constexpr std::array kGuaranteeWords{"exactly-once", "at-least-once", "at-most-once"};
+constexpr std::array kOrderWords{"key", "partition"};
 
 struct IdentityCodec : TextCodec {
     using type = IdentityPlan;
@@ -49,6 +51,14 @@ void validate_app_topic(ParseContext& context, const Entry& entry) {
     context.refuse(
         entry.location,
         fmt::format("expected the name of a topic that is not internal, found '{}'", entry.key));
+}
+
+void validate_start_offset(ParseContext& context, const Entry& entry) {
+    context.validate_later(entry.location, [name = entry.key](const Scenario& scenario) {
+        return parse_partition(name)
+                   ? validate_partition(name, scenario)
+                   : fmt::format("expected a partition such as orders-0, found '{}'", name);
+    });
 }
 
 void validate_identity(ParseContext& context, SourceLocation location, const std::string& topic) {
@@ -94,27 +104,34 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
     return {
         field<&D::from, TextCodec>(
             "from", "the topic of the inputs; default: the ids that it reports as accepted"),
-        field<&D::to, TextCodec>("to", "the topic of the outputs"),
+        field<&D::to, OneOrListCodec<TextCodec>>(
+            "to", "the topic of the outputs, or several topics of which any one counts"),
         field<&D::group, TextCodec>(
             "group", "instead of 'to': the group whose records it reports as processed"),
         field<&D::guarantee, WordCodec<DeliveryGuarantee, kGuaranteeWords>>(
             "guarantee", R"("exactly-once", "at-least-once" or "at-most-once")",
             Presence::kRequired),
+        field<&D::order, WordCodec<DeliveryOrder, kOrderWords>>(
+            "order", R"(the inputs that stay in order: those of a "key" or of a "partition")"),
     };
 }
 
 void validate_table(ParseContext& context, const Value& value, DeliveryPlan& delivery) {
-    if (delivery.to && delivery.group) {
+    if (!delivery.to.empty() && delivery.group) {
         context.refuse(location_of(value, "group"),
                        "'to' and 'group' contradict each other: a delivery has one output");
-    } else if (!delivery.to && !delivery.group) {
+    } else if (delivery.to.empty() && !delivery.group) {
         context.refuse(value.location, "a delivery needs 'to' (a topic) or 'group'");
     } else if (delivery.group && !delivery.from) {
         context.refuse(value.location, "the key 'from' is missing: the topic that the group reads");
-    } else if (delivery.from == delivery.to) {
+    } else if (delivery.from && std::ranges::count(delivery.to, *delivery.from) > 0) {
         context.refuse(location_of(value, "to"), "expected another topic than 'from'");
-    } else if (delivery.to) {
-        validate_identity(context, location_of(value, "to"), *delivery.to);
+    } else if (!delivery.group) {
+        for (const std::string& topic : delivery.to) {
+            validate_identity(context, location_of(value, "to"), topic);
+            if (std::ranges::count(delivery.to, topic) > 1)
+                return context.refuse(location_of(value, "to"), "a topic is listed twice");
+        }
         if (delivery.from) validate_identity(context, location_of(value, "from"), *delivery.from);
     }
     context.validate_later(value.location, [delivery](const Scenario& scenario) {
@@ -130,6 +147,7 @@ void validate_table(ParseContext& context, const Value& value, DeliveryPlan& del
 
 Fields<AppPlan> fields_of(TableOf<AppPlan>) {
     using A = AppPlan;
+    using Offsets = MapCodec<NumberCodec<std::int64_t, 0, 1'000'000'000>, validate_start_offset>;
     return {
         field<&A::copies, NumberCodec<std::int32_t, 1, kAppCopiesMost>>(
             "copies", "the number of its processes: app-1, app-2 ...; default: 1"),
@@ -138,13 +156,15 @@ Fields<AppPlan> fields_of(TableOf<AppPlan>) {
             R"(the end of the session: "exit" of all copies, or also "caught_up" with the )"
             "producers, which is the default if there are any"),
         field<&A::timeout, DurationCodec<1'000'000'000>>(
-            "timeout", "the longest time without progress on a healthy cluster; default: 60s"),
+            "timeout", "the longest time without progress while its brokers are up; default: 60s"),
         field<&A::identity, MapCodec<IdentityCodec, validate_app_topic>>(
             "identity",
             R"(by topic, the part that identifies a record: "key", "value", "header:NAME" or )"
             R"("json:FIELD.FIELD")"),
         field<&A::deliveries, ListCodec<ExplicitCodec<DeliveryPlan>>>(
             "delivery", "a promise of the application about its inputs and outputs"),
+        field<&A::offsets, MapCodec<Offsets>>(
+            "offsets", "by group and partition, the committed offsets that it finds at its start"),
     };
 }
 

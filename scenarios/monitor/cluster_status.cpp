@@ -128,9 +128,11 @@ std::vector<MemberStatus> members_in(const model::group::GroupShard& shard,
         if (group.protocol_type != "consumer") continue;
         const auto assignment = model::group::decode_assignment(member.member_assignment);
         if (assignment) members.back().assignment = model::group::partitions_of(*assignment);
+        const auto subscription = model::group::decode_subscription(member.member_metadata);
+        if (subscription) members.back().topics = subscription->topics;
     }
     for (const auto& member : shard.describe_modern(group.group_id).members) {
-        members.push_back({member.member_id, member.client_id});
+        members.push_back({member.member_id, member.client_id, {}, member.subscribed_topic_names});
         for (const auto& topic : member.assignment.topic_partitions) {
             for (const std::int32_t index : topic.partitions) {
                 members.back().assignment.push_back({topic.topic_name, index});

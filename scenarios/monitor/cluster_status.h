@@ -122,6 +122,7 @@ struct MemberStatus {
     std::string id;
     std::string client_id;
     std::vector<model::TopicPartition> assignment = {};
+    std::vector<std::string> topics = {};  // The subscription. Known if the group is stable.
 };
 
 struct GroupOffset {

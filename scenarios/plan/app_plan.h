@@ -26,6 +26,8 @@ struct IdentityPlan {
 };
 
 enum class DeliveryGuarantee : std::uint8_t { kExactlyOnce, kAtLeastOnce, kAtMostOnce };
+/// The inputs that must stay in order: those with the same key, or all inputs of a partition.
+enum class DeliveryOrder : std::uint8_t { kKey, kPartition };
 
 /// A delivery guarantee of the application. It states how often each input reaches the output.
 /// Invariant: Exactly one of `to` and `group` is set. If `group` is set, `from` is set too. If `to`
@@ -34,11 +36,12 @@ struct DeliveryPlan {
     /// The input topic. If this is empty, the inputs do not come from a topic. They are the ids
     /// that the application reports as accepted.
     std::optional<std::string> from = std::nullopt;
-    std::optional<std::string> to = std::nullopt;  // The output topic.
+    std::vector<std::string> to = {};  // The output topics. An output in any of them counts.
     /// If this is set, the outputs are not records in a topic. Instead, an input counts as
     /// delivered when this consumer group reports it as processed.
     std::optional<std::string> group = std::nullopt;
     DeliveryGuarantee guarantee = DeliveryGuarantee::kExactlyOnce;
+    std::optional<DeliveryOrder> order = std::nullopt;
     bool operator==(const DeliveryPlan&) const = default;
 };
 
@@ -52,11 +55,13 @@ struct AppPlan {
     std::int32_t copies = 1;
     /// When `assize serve` stops. The default is kCaughtUp if the scenario has producers.
     std::optional<AppUntil> until = std::nullopt;
-    /// The longest time that the application may make no progress while the cluster is healthy.
+    /// The longest time that the application may make no progress while its brokers are available.
     sim::Duration timeout = sim::Duration::seconds(60);
     /// How the records of each topic are identified.
     std::map<std::string, IdentityPlan> identity = {};
     std::vector<DeliveryPlan> deliveries = {};
+    /// The committed offsets that the application finds at its start, by group and by partition.
+    std::map<std::string, std::map<std::string, std::int64_t>> offsets = {};
     bool operator==(const AppPlan&) const = default;
 };
 

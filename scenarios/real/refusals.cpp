@@ -64,8 +64,7 @@ static_assert(has_row_for_each(std::type_identity<FaultAction>()),
 /// Returns the reason why real nodes do not support the action, or an empty string if they do.
 std::string_view refusal_of_action(FaultAction action) {
     if (const auto* message = std::get_if<fault::Message>(&action)) {
-        if (message->fate == fault::Message::Fate::kError)
-            return "an invented answer would not be Kafka's";
+        if (message->is_in_broker()) return "an invented answer would not be Kafka's";
         if (message->api.starts_with(fault::kZabApi))
             return "the proxy does not read the messages between ZooKeeper's servers";
     }

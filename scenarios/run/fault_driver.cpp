@@ -31,8 +31,7 @@ const fault::CreateTopic* drawn_creation(const FaultPlan& plan) {
 
 bool needs_answers(const FaultPlan& plan) {
     const auto* message = std::get_if<fault::Message>(&plan.action);
-    return message && message->side == fault::Message::Side::kResponse &&
-           message->fate != fault::Message::Fate::kError;
+    return message && message->side == fault::Message::Side::kResponse && !message->is_in_broker();
 }
 
 FaultAction aimed_at_copy(FaultAction action, std::string_view copy) {

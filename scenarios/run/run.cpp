@@ -154,6 +154,7 @@ private:
     void open_files();
     bool boot();
     bool warm_up();
+    bool start_clients();
     void prepare_faults();
     bool do_faults();
     bool find_living();
@@ -299,22 +300,33 @@ bool Run::boot() {
 bool Run::warm_up() {
     begin(model::Phase::kWarmUp);
     if (options_.external_clients) options_.external_clients->open(*world_, checkers_.setup());
+    if (plan_.app && !plan_.app->offsets.empty()) {
+        // The offsets must lie within the logs, so the producers start before the application.
+        if (!start_clients()) return false;
+        operator_->commit_start_offsets();
+        if (!await(kBootLimit, [&] { return operator_->jobs() == 0; })) {
+            if (!has_to_stop()) give_up("app.offsets: the producers did not reach them in time");
+            return false;
+        }
+    }
     if (plan_.app) {
         // An application can take a long time to start, so the times in the plan are measured from
         // the application's first request.
         prepare_faults();
         while (is_serving() && options_.external_clients->requests() == 0 && go_on(kStep)) continue;
     }
-    auto workload =
-        Workloads::start(*world_, plan_.clients ? *options_.real->clients : simulated_clients());
-    if (!workload) {
-        give_up(workload.error());
-        return false;
-    }
-    workload_ = std::move(*workload);
+    if (!workload_ && !start_clients()) return false;
     if (!plan_.app) prepare_faults();
     if (options_.external_clients) options_.external_clients->run_beside(*workload_);
     return spend_phase(plan_.phases.warm_up);
+}
+
+bool Run::start_clients() {
+    auto workload =
+        Workloads::start(*world_, plan_.clients ? *options_.real->clients : simulated_clients());
+    if (!workload) give_up(workload.error());
+    if (workload) workload_ = std::move(*workload);
+    return workload_ != nullptr;
 }
 
 void Run::prepare_faults() {

@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "scenarios/plan/secured_cluster.h"
+#include "scenarios/plan/topology.h"
 #include "sim/sync/condition.h"
 
 namespace assize::scenarios {
@@ -36,6 +37,22 @@ void Operator::set_quotas() {
         begin([&plan, &quota](sim::Fiber& fiber, model::client::Admin& admin) {
             while (!set_quota(fiber, admin, plan, quota)) fiber.sleep(500_ms);
         });
+    }
+}
+
+void Operator::commit_start_offsets() {
+    for (const auto& of_group : world_.plan().app->offsets) {
+        for (const auto& start : of_group.second) {
+            begin([&of_group, &start](sim::Fiber& fiber, model::client::Admin& admin) {
+                const model::TopicPartition partition = *parse_partition(start.first);
+                const model::Offset offset(start.second);
+                for (;; fiber.sleep(50_ms)) {
+                    const auto end = admin.end_offset(fiber, partition);
+                    if (!end || *end < offset) continue;
+                    if (admin.alter_group_offset(fiber, of_group.first, partition, offset)) return;
+                }
+            });
+        }
     }
 }
 

@@ -38,6 +38,9 @@ public:
     /// Starts jobs that remove the quotas after all other jobs have finished. The quotas are
     /// removed because consumers have to catch up at the end of the run.
     void remove_quotas();
+    /// Starts a job for each entry of AppPlan::offsets. The job waits until the partition has
+    /// reached the offset, and then commits the offset.
+    void commit_start_offsets();
     /// Returns the number of jobs that have not ended.
     int jobs() const { return jobs_; }
 

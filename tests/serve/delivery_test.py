@@ -96,6 +96,50 @@ class Delivery(ServeTest):
         self.assertIn("1 of 2 records of orders were aborted, and reached invoices", self.words)
         self.assertIn("set isolation.level=read_committed", self.words)
 
+    def test_outputs_must_keep_the_order_that_the_delivery_states(self):
+        orders = "send orders k a", "send orders other b", "send orders k c"
+        for order, outputs, code, status in [
+                ("partition", "abc", 0, "held"), ("partition", "bac", 1, "violated"),
+                ("key", "bac", 0, "held"), ("key", "cab", 1, "violated"), ("", "cab", 0, "vacuous")]:
+            tables = pipeline("value", "value") + (f'order = "{order}"\n' if order else "")
+            verdict = self.judge(tables, code, *orders, *(f"send invoices - {x}" for x in outputs))
+            self.assertEqual(status_of(verdict, "app.order"), [status], (order, outputs))
+            self.assertEqual("REORDERED: 1 of 3 records" in self.words, code == 1)
+        self.judge(pipeline("value", "value") + 'order = "key"\n', 2, *TWO_ORDERS, *BOTH_INVOICES)
+        self.assertIn("no two delivered records have the same key", self.words)
+
+    def test_accepted_and_processed_records_have_an_order_too(self):
+        promise = '[[app.delivery]]\nguarantee = "at-least-once"\norder = "partition"\n'
+        tables = '[app]\nidentity = { orders = "key" }\n' + promise
+        steps = *TWO_ORDERS, "report accepted 2|accepted 1|"
+        for sending, code in ("", 0), ("sending 1|sending 2|", 0), ("sending 2|sending 1|", 1):
+            self.judge(tables + 'to = "orders"', code, f"report {sending}", *steps)
+        self.assertIn('ecord "1" overtook record "2"', self.words)
+        for offsets, code in ("0101", 0), ("101", 1):
+            self.judge(promise + 'from = "orders"\ngroup = "billing"', code, *TWO_ORDERS,
+                       "consume 2", *(f"report processed billing orders 0 {x}|" for x in offsets))
+
+    def test_an_output_in_any_of_several_topics_counts(self):
+        tables = '[[topic]]\nname = "dead"\n' + pipeline("key", 'key", dead = "key').replace(
+            'to = "invoices"', 'to = ["invoices", "dead"]')
+        steps = *TWO_ORDERS, "send invoices 1 a"
+        self.judge(tables, 0, *steps, "send dead 2 b")
+        self.judge(tables, 1, *steps)
+        self.assertIn("1 of 2 records of orders never reached invoices or dead", self.words)
+        self.judge(tables, 1, *steps, "send dead 2 b", "send dead 1 a")
+        self.assertIn("DUPLICATED: 1 of 2", self.words)
+
+    def test_records_below_the_start_offset_count_as_delivered(self):
+        tables = FEED + pipeline("key", "key") + "[app.offsets]\nbilling = { orders-0 = 1 }\n"
+        verdict = self.judge(tables, 0, "resume 1", BOTH_INVOICES[1])
+        self.assertEqual((verdict["deliveries"][0]["once"], verdict["clients"]["warnings"]), (2, []))
+        self.judge(tables, 1, "consume 2", *BOTH_INVOICES)
+        self.assertIn("went back behind the offset in app.offsets", self.words)
+        ended = assize("serve", self.scenario(tables.replace("0 = 1", "0 = 3")), "--port", 0,
+                       "--out", self.folder, "--", "true")
+        self.assertEqual(ended.returncode, 65, ended.stderr)
+        self.assertIn("app.offsets", ended.stderr)
+
     def test_processed_lines_need_no_scenario(self):
         self.judge("", 1, *TWO_ORDERS, "consume 2", "report processed billing orders 0 1|")
         self.assertIn("SKIPPED: 1 of 2 records of orders were never processed by group billing",
@@ -117,8 +161,8 @@ class Delivery(ServeTest):
         self.assertEqual([each for each in verdict["notes"] if "ASSIZE_REPORT" in each], [
             'ASSIZE_REPORT, line 3: expected `processed GROUP TOPIC PARTITION OFFSET`, found '
             '"processed billing orders 0 x"',
-            'ASSIZE_REPORT, line 4: expected `accepted ID` or `processed GROUP TOPIC PARTITION '
-            'OFFSET`, found "done\\x1b"',
+            'ASSIZE_REPORT, line 4: expected `sending ID`, `accepted ID` or `processed GROUP TOPIC '
+            'PARTITION OFFSET`, found "done\\x1b"',
             'ASSIZE_REPORT, line 5: expected a line feed at its end, found "accepted 1"'])
         self.assertEqual((verdict["result"], *status_of(verdict, "app.at-least-once")),
                          ("undecided", "undecided"))

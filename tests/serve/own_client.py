@@ -47,6 +47,10 @@ def request(api: int, version: int, body: bytes = b"", client: bytes = b"own") -
     return sized(struct.pack(">hhi", api, version, 1) + sized(client, ">h") + body)
 
 
+def text(value: bytes) -> bytes:
+    return sized(value, ">h")
+
+
 def produce(records: bytes, acks: int = -1) -> bytes:
     return request(PRODUCE, 3, struct.pack(">hhi", -1, acks, 30000) + ORDERS_0 + sized(records))
 

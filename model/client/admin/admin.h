@@ -192,6 +192,9 @@ public:
     /// Returns the committed offsets of the group. Kafka's default is kNo.
     AdminResult<Offsets> group_offsets(sim::Fiber& fiber, std::string_view group,
                                        RequireStable require_stable);
+    /// Commits an offset for a group. Fails: UNKNOWN_MEMBER_ID if the group has members.
+    AdminResult<void> alter_group_offset(sim::Fiber& fiber, std::string_view group,
+                                         const TopicPartition& partition, Offset offset);
 
     /// Returns the matching transactional ids of all coordinators, ordered by name.
     /// Fails: UNSUPPORTED_VERSION for a pattern, if the brokers are of Kafka 3.9.

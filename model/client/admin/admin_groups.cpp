@@ -7,6 +7,7 @@
 #include "model/group/assignors/consumer_protocol.h"
 #include "model/wire/messages/consumer_group_describe.h"
 #include "model/wire/messages/describe_groups.h"
+#include "model/wire/messages/offset_commit.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
 
@@ -102,6 +103,19 @@ AdminResult<Offsets> Admin::group_offsets(sim::Fiber& fiber, std::string_view gr
             if (offset) offsets.emplace(partition, *offset);
         }
         return offsets;
+    };
+    return ask_coordinator(fiber, CoordinatorType::kGroup, group, attempt);
+}
+
+AdminResult<void> Admin::alter_group_offset(sim::Fiber& fiber, std::string_view group,
+                                            const TopicPartition& partition, Offset offset) {
+    constexpr std::int16_t kLastVersionWithNames = 9;
+    wire::OffsetCommitRequest request{.group_id = std::string(group)};
+    request.topics.push_back(
+        {.name = partition.topic, .partitions = {{partition.partition, offset.value()}}});
+    const auto attempt = [&](Coordinator& coordinator) -> AdminResult<void> {
+        const auto answer = TRY(ask_broker(fiber, coordinator, request, kLastVersionWithNames));
+        return admin_verdict(first_error(answer));
     };
     return ask_coordinator(fiber, CoordinatorType::kGroup, group, attempt);
 }

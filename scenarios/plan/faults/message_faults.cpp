@@ -72,11 +72,12 @@ const std::vector<std::string>& api_names() {
 
 KeyErrors Message::errors() const {
     KeyErrors found;
-    if (fate == Fate::kDelay && by == sim::Duration::zero()) {
+    const bool has_time = fate == Fate::kDelay || fate == Fate::kThrottle;
+    if (has_time && by == sim::Duration::zero()) {
         found.push_back({"", "the key 'by' is missing: the duration of the delay"});
     }
-    if (fate != Fate::kDelay && by != sim::Duration::zero()) {
-        found.push_back({"by", "'by' is only allowed with fate = \"delay\""});
+    if (!has_time && by != sim::Duration::zero()) {
+        found.push_back({"by", "'by' is only allowed with fate = \"delay\" or \"throttle\""});
     }
     if (fate != Fate::kError && error) {
         found.push_back({"error", "'error' is only allowed with fate = \"error\""});
@@ -96,6 +97,8 @@ KeyErrors Message::errors() const {
                                           api, key, apis_with_selector(key))});
     }
     if (fate == Fate::kError) check_error(*this, found);
+    if (fate == Fate::kThrottle && (!own || api == "WriteTxnMarkers"))
+        found.push_back({"fate", api + " cannot be throttled"});
     return found;
 }
 

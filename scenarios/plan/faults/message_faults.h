@@ -34,16 +34,17 @@ struct Message {
     static constexpr FaultKind kKind{
         .name = "message",
         .meaning =
-            "messages of one kind are delayed, corrupted, answered with an error, dropped (which "
-            "resets their connection) or held (silently, so that the client's timeout expires)",
+            "messages of one kind are delayed, corrupted, throttled, answered with an error, "
+            "dropped (which resets their connection) or held (silently, so that the client's "
+            "timeout expires)",
         .example = R"(message = { api = "Produce", side = "response", nth = 1, fate = "drop" })",
         .area = FaultArea::kNetwork,
         .lasting = Lasting::kUntilEnd};
     enum class Side : std::uint8_t { kRequest, kResponse };
-    enum class Fate : std::uint8_t { kDrop, kDelay, kHold, kCorrupt, kError };
+    enum class Fate : std::uint8_t { kDrop, kDelay, kHold, kCorrupt, kError, kThrottle };
     static constexpr std::array<std::string_view, 2> kSides = {"request", "response"};
-    static constexpr std::array<std::string_view, 5> kFates = {"drop", "delay", "hold", "corrupt",
-                                                               "error"};
+    static constexpr std::array<std::string_view, 6> kFates = {"drop",    "delay", "hold",
+                                                               "corrupt", "error", "throttle"};
     std::string api;  // For example "Produce".
     Side side = Side::kRequest;
     std::vector<Target> from = {};  // If this is empty, any sender matches.
@@ -61,7 +62,7 @@ struct Message {
     std::optional<std::uint64_t> count = std::nullopt;
     std::optional<sim::Chance> chance = std::nullopt;
     Fate fate = Fate::kDrop;
-    sim::Duration by = sim::Duration::zero();  // The length of the delay, for Fate::kDelay.
+    sim::Duration by = sim::Duration::zero();  // For Fate::kDelay and Fate::kThrottle.
     /// Kafka's name of the error to return, for Fate::kError.
     std::optional<std::string> error = std::nullopt;
     static void keys(auto add) {
@@ -90,10 +91,13 @@ struct Message {
             "the effect; \"drop\" loses the message and resets its connection; \"hold\" silently "
             "keeps it until the fault ends",
             kRequired});
-        add(Key<&Message::by, as::Duration<0>>{"by", "the duration of a delay"});
+        add(Key<&Message::by, as::Duration<0>>{"by",
+                                               "the duration of a delay, or the throttle time"});
         add(Key<&Message::error, as::Text>{
             "error", "with fate = \"error\": Kafka's name of the error, such as NOT_COORDINATOR"});
     }
+    /// Returns true if the fault changes the broker's response, and leaves the network alone.
+    bool is_in_broker() const { return fate == Fate::kError || fate == Fate::kThrottle; }
     KeyErrors errors() const;
     bool operator==(const Message&) const = default;
 };

@@ -46,6 +46,7 @@ std::string effect_of_failure(const Failure& failure) {
         {kDifferenceProperty, "differed from the model"},
         {"app.at-least-once", "missed records"},
         {"app.at-most-once", "duplicated records"},
+        {"app.order", "reordered records"},
         {"app.progress", "left the application stuck"},
         {"atomicity.transaction", "applied only a part of a transaction"},
         {"delivery.at-least-once", "did not deliver every acknowledged record"},

@@ -36,7 +36,7 @@ std::string_view words_of_end(model::AppEnd end) {
     switch (end) {
         case model::AppEnd::kExited: return "has ended";
         case model::AppEnd::kCaughtUp: return "has caught up";
-        case model::AppEnd::kIdle: return "has fetched all input, but has not committed it";
+        case model::AppEnd::kIdle: return "has reached the end of its input, and is idle";
         case model::AppEnd::kNoProgress: return "has made no progress within its timeout";
         case model::AppEnd::kFailed: return "has failed";
         case model::AppEnd::kInterrupted: break;

@@ -81,6 +81,7 @@ public:
         add_app_verdict(setup_, history_, run_state(), judged);
         note_fired(least());
         note_fired(most());
+        note_fired(order());
         std::string text =
             fmt::format("{} {}", to_string(least().status), to_string(most().status));
         if (delivery >= judged.deliveries.size()) return text;
@@ -99,6 +100,7 @@ public:
     }
     const PropertyVerdict& least() const { return *judged.find(Property::kAppAtLeastOnce); }
     const PropertyVerdict& most() const { return *judged.find(Property::kAppAtMostOnce); }
+    const PropertyVerdict& order() const { return *judged.find(Property::kAppOrder); }
     const std::string& cause() const { return judged.deliveries.at(0).causes.at(0); }
 
     Verdict judged;
@@ -152,6 +154,32 @@ TEST(AppVerdict, each_output_is_counted_against_the_inputs_with_its_identity) {
         script.add("invoices", row.outputs);
         script.complete();
         EXPECT_EQ(script.judge(), row.verdict) << &row - rows;
+    }
+}
+
+TEST(AppVerdict, the_first_outputs_must_have_the_order_of_their_inputs) {
+    struct Row {
+        Ids inputs;
+        Ids outputs;
+        Status status;
+    };
+    const Row rows[] = {
+        {{"a", "b", "c"}, {"a", "b", "c"}, Status::kHeld},
+        {{"a", "b", "c"}, {"a", "c", "b"}, Status::kViolated},
+        {{"a", "b", "c"}, {"a", "b", "a", "b", "c"}, Status::kHeld},
+        {{"a", "b", "c"}, {"b", "a", "b", "c"}, Status::kViolated},
+        {{"a", "b", "c"}, {"a", "x", "c"}, Status::kHeld},
+        {{"a", "b", "a", "c"}, {"b", "a", "c"}, Status::kHeld},
+        {{"a"}, {"a"}, Status::kUndecided},
+    };
+    for (const Row& row : rows) {
+        AppScript script(
+            {{.from = "orders", .to = "invoices", .order = Delivery::Order::kPartition}});
+        script.add("orders", row.inputs);
+        script.add("invoices", row.outputs);
+        script.complete();
+        script.judge();
+        EXPECT_EQ(script.order().status, row.status) << &row - rows;
     }
 }
 

@@ -22,7 +22,7 @@ struct ProgressHistory {
         progress.on_progress(now, work->origin.copy);
     }
     void pass(sim::Duration time,
-              ClientProgress::Cluster cluster = ClientProgress::Cluster::kWhole) {
+              ClientProgress::Cluster cluster = ClientProgress::Cluster::kAvailable) {
         for (const sim::Instant end = now + time; now < end; now = now + 1_s) {
             progress.observe(now, cluster,
                              work ? std::vector{*work} : std::vector<UnfinishedWork>());
@@ -131,6 +131,29 @@ TEST(ClientProgress, work_that_a_correct_client_may_leave_is_undecided) {
     history.work->is_certain = false;
     history.pass(600_s);
     EXPECT_EQ(history.stop(), Status::kUndecided);
+}
+
+TEST(ClientProgress, the_wait_of_one_copy_is_not_hidden_by_the_progress_of_another) {
+    for (const bool is_certain : {true, false}) {
+        ProgressHistory history(1);
+        history.work->is_certain = is_certain;
+        history.pass(60_s);
+        history.progress.on_progress(history.now, 2);
+        EXPECT_EQ(history.progress.stalled_for(history.now), 0_s);
+        EXPECT_EQ(history.progress.longest_wait(history.now), is_certain ? 60_s : 0_s);
+    }
+}
+
+TEST(ClientProgress, a_lost_member_is_awaited_while_its_client_has_any_connection) {
+    for (const std::string client : {"shop", "another"}) {
+        ProgressHistory history(1);
+        history.work->is_awaited = true;
+        history.progress.on_request({client, 1, 8});
+        history.progress.on_closed(7, ClientProgress::ClosedBy::kClient);
+        history.pass(60_s);
+        EXPECT_EQ(history.progress.has(ClientProgress::Work::kAwaited), client == "shop");
+        EXPECT_EQ(history.stop(), client == "shop" ? Status::kViolated : Status::kHeld);
+    }
 }
 
 TEST(ClientProgress, an_application_that_never_catches_up_is_stuck_without_any_request) {

@@ -370,7 +370,7 @@ TEST(Refusals, are_rules_for_messages_and_disks_that_make_no_sense) {
     EXPECT_EQ(fault("message = { api = \"Fetch\", fate = \"delay\" }"),
               "s.toml:20:11: the key 'by' is missing: the duration of the delay\n");
     EXPECT_EQ(fault("message = { api = \"Fetch\", fate = \"drop\", by = \"1s\" }"),
-              "s.toml:20:48: 'by' is only allowed with fate = \"delay\"\n");
+              "s.toml:20:48: 'by' is only allowed with fate = \"delay\" or \"throttle\"\n");
     EXPECT_EQ(fault("message = { api = \"Fetch\", fate = \"drop\", nth = 0 }"),
               "s.toml:20:49: expected a whole number from 1 to 1000000000, found 0\n");
     EXPECT_EQ(fault("disk = { target = \"broker-1\", operation = \"read\", effect = \"lies\" }"),

@@ -5,6 +5,7 @@
     truncate                        waits until Assize has read the report, and empties it
     consume COUNT                   fetches so many records of "orders" in group billing, commits
     fetch COUNT                     the same without a commit
+    resume COUNT                    like consume, but starts at the committed offset
     sleep SECONDS
     abort TOPIC KEY                 writes a record in a transaction, and aborts it
 """
@@ -14,7 +15,7 @@ import sys
 import time
 from pathlib import Path
 
-from confluent_kafka import Consumer, Producer, TopicPartition
+from confluent_kafka import OFFSET_STORED, Consumer, Producer, TopicPartition
 
 COMMON = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "shop"}
 REPORT = Path(os.environ["ASSIZE_REPORT"])
@@ -38,9 +39,9 @@ def truncate():
     REPORT.write_text("")
 
 
-def consume(count, commits=True):
+def consume(count, commits=True, start=0):
     consumer = Consumer({**COMMON, "group.id": "billing", "enable.auto.commit": False})
-    consumer.assign([TopicPartition("orders", 0, 0)])
+    consumer.assign([TopicPartition("orders", 0, start)])
     consumer.consume(int(count))
     if commits:
         consumer.commit(asynchronous=False)
@@ -49,6 +50,10 @@ def consume(count, commits=True):
 
 def fetch(count):
     consume(count, commits=False)
+
+
+def resume(count):
+    consume(count, start=OFFSET_STORED)
 
 
 def sleep(seconds):

@@ -1,6 +1,7 @@
 #include "scenarios/tools/serve/app/app_evidence.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -32,7 +33,8 @@ std::string identity_in_words(const IdentityPlan& plan) {
 }
 
 std::string target_of(const DeliveryPlan& delivery) {
-    return delivery.to ? *delivery.to : *delivery.group + " " + *delivery.from;
+    return delivery.group ? *delivery.group + " " + *delivery.from
+                          : fmt::format("{}", fmt::join(delivery.to, checkers::app::Delivery::kOr));
 }
 
 /// Finds the records that the producer's plan contains, but that the producer never started to
@@ -71,14 +73,19 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
     if (!plan_) return;
     for (const auto& [topic, part] : plan_->identity)
         setup_.identities[topic] = identity_in_words(part);
+    setup_.start_offsets = plan_->offsets;
     for (const DeliveryPlan& each : plan_->deliveries) {
+        using enum checkers::app::Delivery::Order;
         results_.try_emplace(target_of(each));
         setup_.deliveries.push_back(
             {.from = each.from.value_or(""),
-             .to = each.to.value_or(""),
+             .to = each.group ? "" : target_of(each),
              .group = each.group.value_or(""),
              .at_least_once = each.guarantee != DeliveryGuarantee::kAtMostOnce,
-             .at_most_once = each.guarantee != DeliveryGuarantee::kAtLeastOnce});
+             .at_most_once = each.guarantee != DeliveryGuarantee::kAtLeastOnce,
+             .order = !each.order                         ? kNone
+                      : each.order == DeliveryOrder::kKey ? kKey
+                                                          : kPartition});
     }
 }
 
@@ -106,7 +113,10 @@ void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordB
     const auto records = view.records();
     for (std::size_t i = 0; i < records->size(); ++i) {
         auto identity = identity_in((*records)[i], *plan);
-        if (identity) note_result(batch.partition.topic, *identity);
+        for (const DeliveryPlan& each : plan_->deliveries) {
+            if (identity && std::ranges::count(each.to, batch.partition.topic) > 0)
+                note_result(target_of(each), *identity);
+        }
         identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
     }
 }
@@ -171,7 +181,13 @@ std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
         process_.incarnation().emit(model::AppAccepted{identity}, {.changed = sim::Changed::kYes});
         return std::nullopt;
     }
-    if (verb != "processed") return "`accepted ID` or `processed GROUP TOPIC PARTITION OFFSET`";
+    if (verb == "sending") {
+        if (rest.empty()) return "`sending ID`";
+        setup_.sending.emplace(printable_identity(rest), std::ssize(setup_.sending));
+        return std::nullopt;
+    }
+    if (verb != "processed")
+        return "`sending ID`, `accepted ID` or `processed GROUP TOPIC PARTITION OFFSET`";
     // Parse from the end, because the name of a group can contain spaces.
     const auto offset = sim::parse_number<std::int64_t>(take_last_word(rest)).value_or(-1);
     const auto index = sim::parse_number<std::int32_t>(take_last_word(rest)).value_or(-1);

@@ -73,7 +73,7 @@ private:
     checkers::Router router_;
     std::vector<RunError> errors_;
     /// The distinct results that the application has produced, for each delivery guarantee. If the
-    /// results are records in an output topic, the key is the topic, and the value holds the
+    /// results are records in an output topic, the key is Delivery::to, and the value holds the
     /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".
     std::map<std::string, checkers::state::Names> results_;
 };

@@ -10,7 +10,6 @@
 #include <vector>
 
 #include "scenarios/monitor/cluster_status.h"
-#include "scenarios/target/recovery_check.h"
 
 namespace assize::scenarios::serve {
 
@@ -22,6 +21,9 @@ constexpr sim::Duration kBetweenLooks = sim::Duration::milliseconds(50);
 /// progress then, and records may still be waiting in a client's buffer.
 constexpr sim::Duration kQuietAfterCommits = sim::Duration::seconds(1);
 constexpr sim::Duration kQuietWithoutCommits = sim::Duration::seconds(5);
+/// The minimum time without output if the application has a group but has never tried to commit.
+/// It is twice the default of auto.commit.interval.ms, so that a first commit is not missed.
+constexpr sim::Duration kQuietBeforeFirstCommit = sim::Duration::seconds(10);
 
 /// The position of the application in its input topics.
 struct AppPosition {
@@ -30,8 +32,9 @@ struct AppPosition {
     bool has_committed = true;  // True if its groups have committed everything that they read.
     /// The partitions that have unfinished work, keyed by a description of that work.
     std::map<std::string_view, std::vector<std::string>> lacks;
-    /// The input topics that the application reads without a group. The value is the topic's number
-    /// of offsets, which is an upper bound for its number of records.
+    /// The input topics whose progress no commits show, because the application has no group or
+    /// has never tried to commit. The value is the topic's number of offsets, which is an upper
+    /// bound for its number of records.
     std::map<std::string, std::int64_t> ungrouped;
 };
 
@@ -68,20 +71,23 @@ void add_partition(AppPosition& position, const RealClients& clients,
     model::Offset enough = end;
     bool is_fetched = false;
     bool has_begun = false;
+    bool is_at_end = false;  // A consumer may have reached the end by skipping records.
     for (const ObservedConsumer& consumer : clients.recorder().consumers()) {
         const auto read = consumer.read_up_to(name, end);
         if (read) enough = is_fetched ? std::max(enough, *read) : *read;
         is_fetched = is_fetched || read;
         has_begun = has_begun || consumer.read_up_to(name, model::Offset(0));
+        is_at_end = is_at_end || consumer.waits_at(name, end);
     }
     bool is_committed = true;
     for (const monitor::GroupStatus* group : groups) {
         const auto own = std::ranges::find(group->offsets, name, &monitor::GroupOffset::partition);
         if (own == group->offsets.end() || own->committed < enough) is_committed = false;
     }
-    if (groups.empty() && partition.high_watermark) position.ungrouped[name.topic] += end.value();
+    if (position.ungrouped.contains(name.topic) && partition.high_watermark)
+        position.ungrouped[name.topic] += end.value();
     if (!is_committed) position.has_committed = false;
-    if (!is_fetched && (groups.empty() || !is_committed)) {
+    if (!is_fetched && !is_at_end && (groups.empty() || !is_committed)) {
         position.has_fetched = false;
         position.lacks[has_begun ? "did not fetch all of" : "never fetched"].push_back(
             to_string(name));
@@ -105,7 +111,8 @@ AppPosition position_of_app(const RealClients& clients, const monitor::ClusterSt
         if (groups.empty() && !(is_wanted(clients, topic.name) && is_fed(plan, topic.name)))
             continue;
         position.has_input = true;
-        if (groups.empty()) position.ungrouped.try_emplace(topic.name);
+        if (groups.empty() || !clients.recorder().activity().has_tried_commit())
+            position.ungrouped.try_emplace(topic.name);
         for (const monitor::PartitionStatus& partition : topic.partitions) {
             add_partition(position, clients, groups, {topic.name, partition.index}, partition);
         }
@@ -127,7 +134,8 @@ bool owes_results(const RealClients& clients, const AppPosition& position) {
     return std::ranges::any_of(all, [&](const DeliveryPlan& one) {
         std::int64_t inputs = inputs_of(one);
         for (const DeliveryPlan& other : all) {
-            if (one.to && other.to == one.to && one.from && other.from && other.from != one.from)
+            if (!one.group && other.to == one.to && one.from && other.from &&
+                other.from != one.from)
                 inputs += inputs_of(other);
         }
         return clients.evidence().results_of(one) < inputs;
@@ -139,7 +147,8 @@ bool owes_results(const RealClients& clients, const AppPosition& position) {
 std::string lack_of_app(const RealClients& clients) {
     constexpr std::size_t kNamedMost = 3;
     const Plan& plan = clients.world().plan();
-    AppPosition position = position_of_app(clients, monitor::read_status(clients.world()));
+    const ClusterObservation& cluster = clients.recorder().activity().cluster(clients.world());
+    AppPosition position = position_of_app(clients, cluster.status);
     std::vector<std::string> parts;
     for (auto& [what, partitions] : position.lacks) {
         const std::size_t more = partitions.size() - std::min(partitions.size(), kNamedMost);
@@ -167,49 +176,63 @@ std::optional<Input> AppWatch::look() {
     if (clients_.requests() == 0 && now - clients_.began() > source_.patience())
         return Application::input_of({kFailed, false});
 
-    const monitor::ClusterStatus status = monitor::read_status(world);
+    const ClientActivity& activity = clients_.recorder().activity();
+    const ClusterObservation& cluster = activity.cluster(world);
+    const monitor::ClusterStatus& status = cluster.status;
     const AppPosition position = position_of_app(clients_, status);
     const bool has_all_input = clients_.has_fed_all();
     const bool is_done = has_all_input && position.has_fetched && position.has_committed;
     if (has_exited) return Application::input_of({kExited, plan.producers.empty() || is_done});
 
-    const auto is_starting = [](const AppCopy& each) {
-        return !each.is_finished && (!each.runs() || !each.life.has_sent || each.life.is_signalled);
-    };
-    const bool is_whole =
-        RecoveryCheck(world, {world.nodes().begin(), world.nodes().end()}).is_whole();
-    if (is_whole || faults.has_active_fault()) may_recover_from_ = now;
+    if (cluster.is_whole || faults.has_active_fault()) may_recover_from_ = now;
     if (now - may_recover_from_ > plan.phases.healing.within)
         return Application::input_of({kInterrupted, false});
-    const bool is_unsettled =
-        !is_whole || faults.has_active_fault() || std::ranges::any_of(copies, is_starting);
-    const auto is_rebalancing = [](const monitor::GroupStatus& each) {
+    const bool is_starting = std::ranges::any_of(copies, [](const AppCopy& each) {
+        return !each.is_finished && (!each.runs() || !each.life.has_sent || each.life.is_signalled);
+    });
+    const bool is_unsettled = !cluster.is_whole || faults.has_active_fault() || is_starting;
+    const bool is_rebalancing = std::ranges::any_of(status.groups, [](const auto& each) {
         return each.state != "Stable" && each.state != "Empty";
-    };
+    });
     note_outputs(std::exchange(faults_begun_, faults.begun()) != faults.begun() || is_unsettled ||
-                 !position.has_input || std::ranges::any_of(status.groups, is_rebalancing));
+                 !position.has_input || is_rebalancing);
     const bool has_work = !has_all_input || !position.has_fetched || !status.transactions.empty();
-    if (is_unsettled || has_work) busy_at_ = now;
+    const ClientProgress& progress = activity.progress();
+    // Without commits, only a long silence shows that no request will be repeated.
+    const bool may_repeat =
+        !is_done && (is_rebalancing || progress.has(ClientProgress::Work::kAny));
+    if (is_unsettled || has_work || may_repeat) busy_at_ = now;
 
     const bool until_caught_up = ends_when_caught_up(plan);
     const bool has_more = !has_all_input || faults.has_timed_step();
-    if (until_caught_up && is_done && !has_more) {
+    const bool is_awaited = progress.has(ClientProgress::Work::kAwaited);
+    // An application that has never tried to commit may store its offsets elsewhere.
+    const bool needs_no_commit =
+        position.has_fetched && !activity.has_tried_commit() && !owes_results(clients_, position);
+    if (until_caught_up && (is_done || needs_no_commit) && !has_more) {
         if (faults.has_active_fault()) return Input{Input::Kind::kHeal};
-        const auto least = position.ungrouped.empty() ? kQuietAfterCommits : kQuietWithoutCommits;
-        if (is_quiet_for(least) && !owes_results(clients_, position))
+        const auto least = !is_done                     ? kQuietBeforeFirstCommit
+                           : position.ungrouped.empty() ? kQuietAfterCommits
+                                                        : kQuietWithoutCommits;
+        if (is_quiet_for(least) && !is_awaited && !owes_results(clients_, position))
             return Application::input_of({kCaughtUp, true});
     }
-    const sim::Duration stalled =
-        std::min(clients_.recorder().activity().progress().stalled_for(now),
-                 now - clients_.application()->started_at());
-    if (clients_.requests() == 0 || stalled < source_.patience()) return std::nullopt;
-    if (position.has_fetched && has_more) return std::nullopt;
-    if (!until_caught_up || !position.has_fetched || is_unsettled)
+    if (clients_.requests() == 0 || now - clients_.application()->started_at() < source_.patience())
+        return std::nullopt;
+    if ((!is_done || is_awaited) && progress.longest_wait(now) >= source_.patience())
+        return Application::input_of({kNoProgress, false});
+    if (progress.stalled_for(now) < source_.patience()) return std::nullopt;
+    // Do not wait for a stopped broker to return. Its return would hide that the application needed
+    // it.
+    const bool may_hide =
+        has_all_input && !is_done && !needs_no_commit && faults.has_active_fault();
+    if (position.has_fetched && has_more && !may_hide) return std::nullopt;
+    if (!until_caught_up || !position.has_fetched || is_starting)
         return Application::input_of({kNoProgress, false});
     // The work may be incomplete here. For example, a crashed application instance may have left a
     // transaction open, which only the transaction timeout ends.
     const bool is_complete = is_done && !has_work;
-    return Application::input_of({is_complete ? kCaughtUp : kIdle, is_complete});
+    return Application::input_of({is_complete && !is_awaited ? kCaughtUp : kIdle, is_complete});
 }
 
 void AppWatch::note_outputs(bool is_disturbed) {

@@ -66,10 +66,14 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
+    if (!world.plan().app) return;
+    for (const auto& each : world.plan().app->offsets)
+        recorder_->activity().add_group(each.first, began_);
 }
 
 void RealClients::begin(FaultDriver& faults) {
     faults_ = &faults;
+    began_ = world_->simulation().now();
     gateway_->on_command([this](const Input& command) { obey(command); });
     if (world_->plan().app)
         application_ = std::make_unique<Application>(*world_, faults, *gateway_);
@@ -78,6 +82,8 @@ void RealClients::begin(FaultDriver& faults) {
 }
 
 void RealClients::run_until(sim::Instant limit) {
+    // No real client exists before begin(), so the simulation need not wait for real time.
+    if (!faults_) return world_->cluster().run_until(limit);
     // First run the events that the runner has scheduled for this instant, because inputs must come
     // after them.
     world_->simulation().run_for(sim::Duration::zero());

@@ -6,18 +6,24 @@
 #include <array>
 #include <functional>
 
+#include "model/config/words.h"
 #include "model/facts.h"
+#include "model/metadata/topic_name.h"
 #include "model/wire/message.h"
 #include "model/wire/messages/add_offsets_to_txn.h"
 #include "model/wire/messages/add_partitions_to_txn.h"
 #include "model/wire/messages/consumer_group_heartbeat.h"
 #include "model/wire/messages/end_txn.h"
+#include "model/wire/messages/find_coordinator.h"
 #include "model/wire/messages/heartbeat.h"
 #include "model/wire/messages/init_producer_id.h"
 #include "model/wire/messages/join_group.h"
+#include "model/wire/messages/leave_group.h"
+#include "model/wire/messages/metadata.h"
 #include "model/wire/messages/offset_commit.h"
 #include "model/wire/messages/txn_offset_commit.h"
 #include "scenarios/plan/app_plan.h"
+#include "scenarios/plan/topology.h"
 #include "scenarios/target/recovery_check.h"
 #include "sim/facts.h"
 #include "sim/stable_sort.h"
@@ -88,12 +94,23 @@ bool is_final_error(wire::ErrorCode error) {
            error != wire::ErrorCode::kConcurrentTransactions;
 }
 
+/// Returns true if the fault only stops nodes. A client notices a stopped broker at once, and must
+/// turn to the other brokers. A broker that is paused or partitioned gives no such sign, so a
+/// correct client may wait minutes for it.
+bool only_stops_nodes(const model::FaultBegan& fault) {
+    for (const std::string_view name : model::config::Words(fault.targets)) {
+        if (!parse_node_name(name) && !parse_zookeeper_name(name)) return false;
+    }
+    return fault.area == model::FaultArea::kDeath;
+}
+
 }  // namespace
 
 // --- Requests and responses.
 
 ActivityNote ClientActivity::on_request(RequestOrigin origin, const wire::RequestHeader& header,
                                         wire::Reader body, sim::Instant now) {
+    using Wish = ReadingAccount::Wish;
     ActivityNote note{.origin = std::move(origin), .number = ++request_count_};
     const std::int32_t copy = note.origin.copy;
     progress_.on_request(note.origin);
@@ -109,7 +126,17 @@ ActivityNote ClientActivity::on_request(RequestOrigin origin, const wire::Reques
                   wire::ConsumerGroupHeartbeatRequest, wire::OffsetCommitRequest>(
         header, body, [&](const auto& request) {
             reading_.on_request(note.origin, request.group_id, request.member_id, now);
+            if constexpr (requires { request.protocols; }) {
+                reading_.on_membership(note.origin, request.group_id, Wish::kJoin);
+            } else if constexpr (requires { request.member_epoch; }) {
+                reading_.on_membership(note.origin, request.group_id,
+                                       request.member_epoch < 0 ? Wish::kLeave : Wish::kJoin);
+            }
         });
+    visit_request<wire::LeaveGroupRequest>(header, body, [&](const auto& request) {
+        reading_.on_membership(note.origin, request.group_id, Wish::kLeave);
+    });
+    note_needs(header, body);
     visit_request<wire::TxnOffsetCommitRequest>(header, body, [&](const auto& request) {
         reading_.on_request(note.origin, request.group_id, "", now);
         note.transactional_id = request.transactional_id;
@@ -129,6 +156,26 @@ ActivityNote ClientActivity::on_request(RequestOrigin origin, const wire::Reques
     });
     transactions_of(note);
     return note;
+}
+
+void ClientActivity::note_needs(const wire::RequestHeader& header, wire::Reader body) {
+    visit_request<wire::FindCoordinatorRequest>(header, body, [&](const auto& request) {
+        needed_.emplace(request.key_type == 0 ? model::metadata::kOffsetsTopic
+                                              : model::metadata::kTransactionsTopic);
+    });
+    visit_request<wire::MetadataRequest>(header, body, [&](const auto& request) {
+        needs_all_ = needs_all_ || !request.topics || header.api_version == 0;
+        if (!request.topics) return;
+        for (const auto& topic : *request.topics) {
+            if (topic.name && !topic.name->empty()) needed_.insert(*topic.name);
+        }
+    });
+}
+
+bool ClientActivity::has_tried_commit() const {
+    using enum wire::ApiKey;
+    return requests_.contains(kOffsetCommit) || requests_.contains(kTxnOffsetCommit) ||
+           requests_.contains(kAddOffsetsToTxn);
 }
 
 void ClientActivity::on_step(std::int32_t copy, wire::ApiKey api) {
@@ -211,7 +258,9 @@ void ClientActivity::on_event(const sim::Event& event) {
         if (found != transactions_.end()) found->second.on_changed(*changed, now);
     } else if (const auto* began = event.as<model::FaultBegan>()) {
         progress_.on_fault_began(began->fault);
-        if (began->lasting == model::Lasting::kAtOnce) progress_.on_fault_ended(began->fault, now);
+        // observe() finds out whether the clients need a node that is down.
+        if (began->lasting == model::Lasting::kAtOnce || only_stops_nodes(*began))
+            progress_.on_fault_ended(began->fault, now);
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         progress_.on_fault_ended(ended->fault, now);
     } else if (event.as<sim::ProcessDied>()) {
@@ -219,6 +268,7 @@ void ClientActivity::on_event(const sim::Event& event) {
         if (!is_name_of_copy(name) || name.size() > name_of_copy(kAppCopiesMost).size()) return;
         const std::int32_t copy = std::stoi(name.substr(kAppTarget.size() + 1));
         progress_.on_copy_ended(copy);
+        reading_.on_copy_ended(copy);
         last_step_.erase(copy);
     } else if (const auto* over = event.as<model::AppEnded>()) {
         if (over->reason != model::AppEnd::kNoProgress && over->reason != model::AppEnd::kIdle) {
@@ -227,16 +277,53 @@ void ClientActivity::on_event(const sim::Event& event) {
         // The application has made no progress for too long. Work counts as stuck if it has been
         // unfinished for more than half of that period. Requiring the whole period would miss work
         // that started after the last progress.
-        progress_.stop(now.at, progress_.stalled_for(now.at) / 2, ClientProgress::Command::kRuns);
+        const auto stalled =
+            std::max(progress_.stalled_for(now.at), progress_.longest_wait(now.at));
+        progress_.stop(now.at, stalled / 2, ClientProgress::Command::kRuns);
     } else {
         reading_.on_event(event, trace_);
     }
 }
 
+const ClusterObservation& ClientActivity::cluster(const World& world) const {
+    const Moment now = moment(world.simulation().now());
+    if (!cluster_ || cluster_->status.now != now.at || cluster_->event != now.event) {
+        const RecoveryCheck recovery(world, {world.nodes().begin(), world.nodes().end()});
+        cluster_ = ClusterObservation{monitor::read_status(world), recovery.is_whole(), now.event};
+    }
+    return *cluster_;
+}
+
+/// Returns true if the clients can read and write all topics that they need, and can reach their
+/// coordinators, although nodes may be down.
+bool ClientActivity::serves_needs(const monitor::ClusterStatus& status) const {
+    std::set<model::BrokerId> up;
+    for (const monitor::NodeStatus& node : status.nodes) {
+        if (node.state == "down") continue;
+        if (node.state != "up" || node.fenced == true) return false;
+        if (node.id) up.insert(*node.id);
+    }
+    const auto is_up = [&](model::BrokerId broker) { return up.contains(broker); };
+    std::size_t found = 0;
+    for (const monitor::TopicStatus& topic : status.topics) {
+        found += needed_.count(topic.name);
+        if (!needs_all_ && !needed_.empty() && !needed_.contains(topic.name)) continue;
+        for (const monitor::PartitionStatus& each : topic.partitions) {
+            if (!each.high_watermark || !std::ranges::all_of(each.isr, is_up) ||
+                std::ssize(each.isr) < topic.min_insync_replicas.value_or(1))
+                return false;
+        }
+    }
+    // A missing topic may need more brokers than are up. Producer ids come from the controller.
+    return found == needed_.size() &&
+           std::ranges::any_of(status.nodes, &monitor::NodeStatus::is_active_controller);
+}
+
 void ClientActivity::observe(const World& world) {
     if (is_finished_) return;
     const sim::Instant now = world.simulation().now();
-    std::vector<UnfinishedWork> all = reading_.observe(world);
+    const ClusterObservation& seen = cluster(world);
+    std::vector<UnfinishedWork> all = reading_.observe(seen.status, moment(now));
     for (const auto& [client, producer] : producers_) {
         if (producer.retry) all.push_back(*producer.retry);
     }
@@ -250,9 +337,9 @@ void ClientActivity::observe(const World& world) {
                            now - fetched->second > kFetchPause;
         all.push_back(std::move(*work));
     }
-    const RecoveryCheck recovery(world, {world.nodes().begin(), world.nodes().end()});
     using enum ClientProgress::Cluster;
-    progress_.observe(now, recovery.is_whole() ? kWhole : kImpaired, all);
+    progress_.observe(now, seen.is_whole || serves_needs(seen.status) ? kAvailable : kImpaired,
+                      all);
 }
 
 // --- The verdict.

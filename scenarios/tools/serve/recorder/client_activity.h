@@ -33,6 +33,13 @@ struct ProducedBatch {
     bool is_idempotent = false;
 };
 
+/// The state of the cluster at one point of the trace.
+struct ClusterObservation {
+    monitor::ClusterStatus status;
+    bool is_whole;  // See RecoveryCheck::is_whole().
+    sim::EventId event;
+};
+
 /// Tracks what the requests of real clients reveal about their protocol steps, groups, transactions
 /// and progress. It needs no report from the application, and it emits no events.
 class ClientActivity {
@@ -55,6 +62,16 @@ public:
 
     // --- These methods are called by the session.
 
+    /// Returns the current state of the cluster. All callers at the same point of the trace share
+    /// one observation.
+    /// Requires: the caller is not a fiber.
+    const ClusterObservation& cluster(const World& world) const;
+    /// Starts to track a group before its first request, because the group already has offsets.
+    void add_group(const std::string& group, sim::Instant now) {
+        reading_.on_request({}, group, "", now);
+    }
+    /// Returns true if a client has sent a request that belongs to an offset commit.
+    bool has_tried_commit() const;
     /// Passes the unfinished work of the clients and the health of the cluster to the progress
     /// checker.
     /// Requires: the caller is not a fiber.
@@ -79,6 +96,8 @@ private:
     };
     Moment moment(sim::Instant now) const { return {now, sim::EventId(trace_.size())}; }
     void on_step(std::int32_t copy, model::wire::ApiKey api);
+    void note_needs(const model::wire::RequestHeader& header, model::wire::Reader body);
+    bool serves_needs(const monitor::ClusterStatus& status) const;
     TransactionAccount* transactions_of(const ActivityNote& note);
     checkers::ClientsSummary summary() const;
 
@@ -89,6 +108,10 @@ private:
     /// Keyed by the number of the application instance and the client's name.
     std::map<std::pair<std::int32_t, std::string>, Producer> producers_;
     bool is_finished_ = false;
+    mutable std::optional<ClusterObservation> cluster_;
+    /// The topics that clients have asked about, including the topics of their coordinators.
+    std::set<std::string> needed_;
+    bool needs_all_ = false;  // True if a client has asked for the metadata of all topics.
 
     std::int64_t request_count_ = 0;
     std::optional<sim::Instant> first_request_;

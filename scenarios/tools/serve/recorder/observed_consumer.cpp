@@ -27,6 +27,7 @@ std::vector<FetchedRange> ObservedConsumer::on_fetched(model::BrokerId broker,
         const std::string name = topics_.of(topic.topic, topic.topic_id);
         for (const auto& each : topic.partitions) {
             const model::Offset from(each.fetch_offset);
+            last_asked_.insert_or_assign({name, each.partition}, from);
             add_range(asked.insert_or_assign({name, each.partition}, from).first, from);
         }
     }

@@ -42,6 +42,11 @@ public:
     /// everything up to `end`.
     std::optional<model::Offset> read_up_to(const model::TopicPartition& partition,
                                             model::Offset end) const;
+    /// Returns true if the consumer last asked for `offset`, whether or not it has fetched the
+    /// records before that offset.
+    bool waits_at(const model::TopicPartition& partition, model::Offset offset) const {
+        return last_asked_.contains(partition) && last_asked_.at(partition) == offset;
+    }
 
 private:
     using Positions = std::map<model::TopicPartition, model::Offset>;
@@ -55,6 +60,7 @@ private:
     /// The requested offsets of each fetch session. They are stored because incremental requests
     /// omit the offsets that have not changed (KIP-227).
     std::map<std::pair<model::BrokerId, std::int32_t>, Positions> asked_;
+    Positions last_asked_;
     Positions next_;
     Positions after_last_record_;
     std::int64_t delivered_ = 0;

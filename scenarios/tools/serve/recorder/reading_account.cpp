@@ -4,12 +4,10 @@
 
 #include <algorithm>
 #include <limits>
+#include <span>
 
 #include "checkers/core/witness.h"
 #include "model/facts.h"
-#include "model/log/partition_log.h"
-#include "model/replication/partition.h"
-#include "scenarios/target/world.h"
 
 namespace assize::scenarios::serve {
 
@@ -17,6 +15,19 @@ namespace {
 
 /// A reader no longer counts as looping if it has not returned to an earlier offset for this long.
 constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
+
+std::pair<std::int32_t, std::string> joiner_of(const RequestOrigin& origin) {
+    return {origin.copy, origin.copy > 0 ? "" : origin.client};
+}
+
+/// Returns the partitions of a topic, or no partitions if the topic does not exist.
+std::span<const monitor::PartitionStatus> partitions_in(const monitor::ClusterStatus& cluster,
+                                                        const std::string& topic) {
+    const auto found =
+        std::ranges::lower_bound(cluster.topics, topic, {}, &monitor::TopicStatus::name);
+    if (found == cluster.topics.end() || found->name != topic) return {};
+    return found->partitions;
+}
 
 }  // namespace
 
@@ -50,6 +61,19 @@ void ReadingAccount::on_request(const RequestOrigin& origin, const std::string& 
     known.origin = origin;
     if (!member.empty()) known.members.insert_or_assign(member, origin);
     groups_of_[{origin.copy, origin.client}].insert(group);
+}
+
+void ReadingAccount::on_membership(const RequestOrigin& origin, const std::string& name,
+                                   Wish wish) {
+    Group* group = real_group(name);
+    // A tool may remove other members from a group that it has never joined.
+    if (!group || (wish == Wish::kLeave && !group->joiners.contains(joiner_of(origin)))) return;
+    Joiner& joiner = group->joiners[joiner_of(origin)];
+    joiner = {origin, wish, joiner.seen};
+}
+
+void ReadingAccount::on_copy_ended(std::int32_t copy) {
+    for (auto& [name, group] : groups_) group.joiners.erase({copy, ""});
 }
 
 void ReadingAccount::on_transactional_write(std::int32_t copy, const std::string& partition,
@@ -190,12 +214,13 @@ OffsetRanges ReadingAccount::not_fetched(const Group& group, const std::string& 
 
 // --- Unfinished work.
 
-std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
+std::vector<UnfinishedWork> ReadingAccount::observe(const monitor::ClusterStatus& cluster,
+                                                    Moment now) {
     std::vector<UnfinishedWork> all;
     for (const auto& [name, partition] : partitions_) {
         for (const auto& [client, reader] : partition.readers) {
             if (!reader.repeated || !reader.went_back) continue;
-            if (world.simulation().now() - reader.repeated->at > kRepeatPause) continue;
+            if (now.at - reader.repeated->at > kRepeatPause) continue;
             all.push_back(
                 {.what = fmt::format("fetches {}@{} again and again", name, *reader.went_back),
                  .key = fmt::format("loop {} {}", reader.origin.socket, name),
@@ -204,9 +229,7 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
                  .witness = {{reader.repeated->event, "the same records again"}}});
         }
     }
-    if (groups_.empty()) return all;
-    const monitor::ClusterView view(world, monitor::Viewpoint::kInside);
-    for (const monitor::GroupStatus& status : monitor::read_groups(world)) {
+    for (const monitor::GroupStatus& status : cluster.groups) {
         Group* group = real_group(status.name);
         if (!group) continue;
         group->summary.members = std::ssize(status.members);
@@ -216,10 +239,93 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
             group->summary.lag += std::max<std::int64_t>(0, each.lag.value_or(0));
         }
         for (const monitor::MemberStatus& member : status.members) {
-            if (auto work = work_of(*group, member, view)) all.push_back(std::move(*work));
+            if (auto work = work_of(*group, member, cluster)) all.push_back(std::move(*work));
         }
+        for (UnfinishedWork& work : absent_members(*group, status, now))
+            all.push_back(std::move(work));
+        if (auto work = missing_owner(*group, status, cluster)) all.push_back(std::move(*work));
     }
     return all;
+}
+
+bool ReadingAccount::has_records(const std::string& partition, std::int64_t from,
+                                 std::int64_t end) const {
+    OffsetRanges offsets;
+    offsets.add(from, end);
+    const auto known = partitions_.find(partition);
+    return (known == partitions_.end() ? offsets : offsets.without(known->second.no_records))
+               .count() > 0;
+}
+
+/// Returns work for each client that must join the group again. A client that the group has removed
+/// must do so. A client that left by itself may have unsubscribed on purpose. It must return only
+/// if it left records behind in an empty group, and it is in doubt if it left after a fault.
+std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group,
+                                                           const monitor::GroupStatus& status,
+                                                           Moment now) const {
+    for (const monitor::MemberStatus& member : status.members) {
+        const auto known = group.members.find(member.id);
+        if (known == group.members.end()) continue;
+        const auto joiner = group.joiners.find(joiner_of(known->second));
+        if (joiner != group.joiners.end()) joiner->second.seen = now;
+    }
+    const bool is_abandoned =
+        status.members.empty() &&
+        std::ranges::any_of(status.offsets, [&](const monitor::GroupOffset& each) {
+            const std::int64_t from = each.committed.value();
+            return has_records(to_string(each.partition), from, from + each.lag.value_or(0));
+        });
+    std::vector<UnfinishedWork> all;
+    for (const auto& [client, joiner] : group.joiners) {
+        const bool has_left = joiner.wish == Wish::kLeave;
+        if (joiner.seen.at == now.at || (has_left && !is_abandoned && !progress_.has_seen_fault()))
+            continue;
+        all.push_back(
+            {.what = fmt::format("{} group {}, and did not join it again",
+                                 has_left ? "left" : "dropped out of", status.name),
+             .key = fmt::format("absent {} {} {}", client.first, client.second, status.name),
+             .origin = joiner.origin,
+             .advanced = joiner.seen,
+             .is_certain = !has_left || (is_abandoned && client.first > 0),
+             .is_awaited = true});
+    }
+    return all;
+}
+
+/// Returns work for the first subscribed partition that has no owner in a stable group. If the
+/// partition never had an owner, it may be new, and clients need minutes to notice a new partition.
+std::optional<UnfinishedWork> ReadingAccount::missing_owner(
+    Group& group, const monitor::GroupStatus& status, const monitor::ClusterStatus& cluster) const {
+    if (status.state != "Stable") return std::nullopt;
+    std::set<std::string> owned, topics;
+    for (const monitor::MemberStatus& member : status.members) {
+        for (const model::TopicPartition& each : member.assignment) owned.insert(to_string(each));
+        if (group.members.contains(member.id))
+            topics.insert(member.topics.begin(), member.topics.end());
+    }
+    group.owned.insert(owned.begin(), owned.end());
+    for (const std::string& topic : topics) {
+        for (const monitor::PartitionStatus& each : partitions_in(cluster, topic)) {
+            const std::string name = fmt::format("{}-{}", topic, each.index);
+            const bool was_owned = group.owned.contains(name);
+            if (owned.contains(name) || (!was_owned && each.log_start == each.high_watermark))
+                continue;
+            UnfinishedWork work{
+                .what = fmt::format("is in the stable group {}, in which {} has no owner",
+                                    status.name, name),
+                .key = fmt::format("unowned {} {}", status.name, name),
+                .origin = group.origin,
+                .advanced = group.advanced,
+                .is_certain = was_owned,
+                .is_awaited = was_owned};
+            if (status.protocol == "classic")
+                work.responsible.evidence =
+                    "a client computed the assignment, with an assignor of the library or of the "
+                    "application";
+            return work;
+        }
+    }
+    return std::nullopt;
 }
 
 /// Returns the unfinished work of a group member. A partition is skipped if it has neither a fetch
@@ -227,7 +333,7 @@ std::vector<UnfinishedWork> ReadingAccount::observe(const World& world) {
 /// log.
 std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
                                                       const monitor::MemberStatus& member,
-                                                      const monitor::ClusterView& view) const {
+                                                      const monitor::ClusterStatus& cluster) const {
     const auto known = group.members.find(member.id);
     if (known == group.members.end()) return std::nullopt;
     const RequestOrigin& origin = known->second;
@@ -247,17 +353,14 @@ std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
             reads_committed = reader->reads_committed;
             if (reader->advanced.at > work.advanced.at) work.advanced = reader->advanced;
         }
-        const auto* leader = view.leader(assigned.topic, assigned.partition);
-        if (position < 0 || !leader || !work.what.empty()) continue;
-        const model::log::PartitionLog& log = *leader->log();
-        const model::Offset end = reads_committed ? log.last_stable_offset() : log.high_watermark();
-        OffsetRanges unread;
-        unread.add(position, end.value());
-        const auto partition = partitions_.find(name);
-        if (partition != partitions_.end()) unread = unread.without(partition->second.no_records);
-        if (unread.count() == 0) continue;
+        const auto all = partitions_in(cluster, assigned.topic);
+        const auto index = static_cast<std::size_t>(assigned.partition);
+        if (position < 0 || index >= all.size() || !work.what.empty()) continue;
+        const auto end =
+            reads_committed ? all[index].last_stable_offset : all[index].high_watermark;
+        if (!end || !has_records(name, position, end->value())) continue;
         work.what = fmt::format("owns {} in group {}, and does not fetch the records from {} to {}",
-                                name, id, position, end.value() - 1);
+                                name, id, position, end->value() - 1);
     }
     return work.what.empty() ? std::nullopt : std::optional(std::move(work));
 }

@@ -36,13 +36,16 @@ public:
     /// Called for each request that names a group. `member` may be empty.
     void on_request(const RequestOrigin& origin, const std::string& group,
                     const std::string& member, sim::Instant now);
+    /// Called when a client asks to join or to leave a group.
+    enum class Wish : bool { kLeave, kJoin };
+    void on_membership(const RequestOrigin& origin, const std::string& group, Wish wish);
+    void on_copy_ended(std::int32_t copy);
     void on_transactional_write(std::int32_t copy, const std::string& partition, sim::Instant now);
     void on_event(const sim::Event& event, const sim::Trace& trace);
 
     /// Records the members and the lag of the groups, and returns the work that the consuming
     /// clients have not finished.
-    /// Requires: the caller is not a fiber.
-    std::vector<UnfinishedWork> observe(const World& world);
+    std::vector<UnfinishedWork> observe(const monitor::ClusterStatus& cluster, Moment now);
 
     /// Returns the groups that had a member or a commit.
     std::vector<checkers::RealGroup> groups() const;
@@ -77,6 +80,12 @@ private:
         /// compaction or retention may have removed their records.
         OffsetRanges no_records;
     };
+    /// A client that has asked to join a group.
+    struct Joiner {
+        RequestOrigin origin = {};
+        Wish wish = Wish::kJoin;
+        Moment seen = {};  // The last time at which the client was a member.
+    };
     struct Group {
         checkers::RealGroup summary;
         RequestOrigin origin;  // The origin of the group's last request.
@@ -90,6 +99,10 @@ private:
         std::map<std::int64_t, std::map<std::string, std::int64_t>> pending = {};
         bool commits_in_transactions = false;
         std::int64_t commits_beside = 0;
+        /// All consumers of one application instance count as one client here, because the instance
+        /// may replace its consumer.
+        std::map<Client, Joiner> joiners = {};
+        std::set<std::string> owned = {};  // The partitions that have ever had an owner.
     };
     struct Writes {
         sim::Instant last = sim::Instant::origin();
@@ -105,7 +118,12 @@ private:
     OffsetRanges not_fetched(const Group& group, const std::string& partition,
                              OffsetRanges offsets) const;
     std::optional<UnfinishedWork> work_of(const Group& group, const monitor::MemberStatus& member,
-                                          const monitor::ClusterView& view) const;
+                                          const monitor::ClusterStatus& cluster) const;
+    bool has_records(const std::string& partition, std::int64_t from, std::int64_t end) const;
+    std::vector<UnfinishedWork> absent_members(Group& group, const monitor::GroupStatus& status,
+                                               Moment now) const;
+    std::optional<UnfinishedWork> missing_owner(Group& group, const monitor::GroupStatus& status,
+                                                const monitor::ClusterStatus& cluster) const;
 
     ClientProgress& progress_;
     std::map<std::string, Partition> partitions_;

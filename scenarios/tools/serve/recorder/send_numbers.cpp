@@ -52,8 +52,14 @@ std::int64_t SendNumbers::by_content(Failed& failed, std::optional<model::Produc
                                      std::uint64_t record, std::int64_t after) {
     if (failed.empty()) return next_++;
     const Fingerprint seen = fingerprints_[record];
-    const auto found = failed.upper_bound({seen, after});
-    if (found == failed.end() || found->first.first != seen) return next_++;
+    auto found = failed.upper_bound({seen, after});
+    if (found != failed.end() && found->first.first == seen) {
+        keeps_timestamps_ = true;
+    } else {
+        if (epoch || keeps_timestamps_) return next_++;
+        found = failed.lower_bound({{seen.content, INT64_MIN}, 0});
+        if (found == failed.end() || found->first.first.content != seen.content) return next_++;
+    }
     // If the send failed in this epoch or a later one, a retry would have kept its sequence number.
     // This record has another sequence number, so it is a new send with equal content.
     if (epoch && found->second >= epoch) return next_++;

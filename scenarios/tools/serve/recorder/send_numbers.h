@@ -20,6 +20,9 @@ namespace assize::scenarios::serve {
 /// then counts as a retry if it has the same content and timestamp as a record whose attempt
 /// failed. If in doubt, we treat a record as new. This can hide a duplicate, but it cannot hide a
 /// loss.
+///
+/// Sarama gives a record a new timestamp for each attempt. For a producer without a producer id,
+/// equal content is therefore enough, until a retry has shown that the producer keeps timestamps.
 class SendNumbers {
 public:
     /// Requires: `fingerprints` outlives this object.
@@ -76,6 +79,7 @@ private:
     /// The pairs of partition and producer epoch that were used since the last free_sequences().
     std::set<Stream> used_;
     std::int64_t next_ = 0;
+    bool keeps_timestamps_ = false;
     /// How many send numbers may still be reserved for gaps in the sequence numbers. This budget
     /// grows with the number of records.
     std::int64_t reservable_ = 1'000;

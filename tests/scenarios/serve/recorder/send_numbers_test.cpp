@@ -54,7 +54,14 @@ TEST(SendNumbers, an_equal_record_is_a_retry_only_once_after_each_failure) {
     Numbering numbers;
     EXPECT_EQ(numbers.of(seen({{1}, {1}}), std::nullopt), (Numbers{0, 1}));
     numbers.expect_again(seen({{1}}, {1}));
-    EXPECT_EQ(numbers.of(seen({{1, 5}, {1}, {1}}), std::nullopt), (Numbers{2, 1, 3}));
+    EXPECT_EQ(numbers.of(seen({{2}, {1}, {1}}), std::nullopt), (Numbers{2, 1, 3}));
+}
+
+TEST(SendNumbers, a_retry_may_have_a_new_timestamp_until_the_producer_has_kept_one) {
+    Numbering numbers;
+    numbers.of(seen({{1}, {2}, {3}}), std::nullopt);
+    numbers.expect_again(seen({{1}, {2}, {3}}, {0, 1, 2}));
+    EXPECT_EQ(numbers.of(seen({{1, 5}, {2}, {3, 5}}), std::nullopt), (Numbers{0, 1, 3}));
 }
 
 TEST(SendNumbers, a_sequence_names_a_send_only_with_its_content_and_in_its_epoch) {

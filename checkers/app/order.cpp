@@ -1,0 +1,177 @@
+#include "checkers/app/order.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <span>
+
+#include "checkers/core/witness.h"
+#include "sim/stable_sort.h"
+
+namespace assize::checkers::app {
+
+namespace {
+
+/// An input and its first output.
+struct Placed {
+    /// Two records are comparable only if they have the same source (an input partition or a
+    /// producer), the same key if the order is by key, and the same output partition.
+    std::array<std::uint32_t, 3> stream;
+    std::int64_t rank;   // The position of the input in its source.
+    std::int64_t place;  // The position of the output in its partition or in the report.
+    Item source;         // The input record. Without an input topic, the first send of the output.
+    Item output;
+};
+
+const std::string& id_of(const Item& item, const Traffic& traffic) {
+    return traffic.history.text_of(static_cast<std::uint32_t>(item.identity));
+}
+
+/// Returns std::nullopt if the position of the input or of its first output is not certain.
+std::optional<Placed> place_of(std::span<const Item> inputs, std::span<const Item> outputs,
+                               const Delivery& delivery, const Traffic& traffic) {
+    const auto was_written = [](const Item& each) { return each.presence <= Presence::kCut; };
+    if (std::ranges::count_if(inputs, was_written) != 1) return std::nullopt;
+    const auto place = [&](const Item& each) {
+        return delivery.to.empty() ? static_cast<std::int64_t>(each.event.value()) : each.offset;
+    };
+    const Item* first = nullptr;
+    for (const Item& each : outputs) {
+        if (each.presence > Presence::kUnknown) continue;
+        if (!first || (each.partition == first->partition && place(each) < place(*first)))
+            first = &each;
+    }
+    if (!first || first->presence == Presence::kUnknown || first->is_assumed) return std::nullopt;
+    const bool is_accepted = delivery.from.empty();
+    const Item& source = is_accepted ? outputs.front() : *std::ranges::find_if(inputs, was_written);
+    const state::Send send = traffic.book.sends().at(source.send);
+    const std::uint32_t key = delivery.order == Delivery::Order::kKey ? send.key : 0;
+    if (key == state::kNoNumber) return std::nullopt;
+    Placed placed{
+        {source.partition, key, first->partition}, source.offset, place(*first), source, *first};
+    if (!is_accepted) return placed;
+    // A record that moved to another partition after an error has no place in that partition's
+    // order.
+    if (send.partition != traffic.book.sends().at(first->send).partition) return std::nullopt;
+    placed.stream[0] = source.send.producer;
+    placed.rank = source.send.number;
+    if (traffic.setup.sending.empty()) return placed;
+    const auto line = traffic.setup.sending.find(id_of(source, traffic));
+    if (line == traffic.setup.sending.end()) return std::nullopt;
+    placed.rank = line->second;
+    return placed;
+}
+
+std::vector<Placed> all_placed(const Delivery& delivery, const Traffic& traffic) {
+    const std::vector<Item> inputs = traffic.inputs_of(delivery);
+    const std::vector<Item> outputs = traffic.outputs_of(delivery);
+    std::vector<Placed> all;
+    for (auto next = inputs.begin(); next != inputs.end();) {
+        const std::int64_t identity = next->identity;
+        const auto own = std::ranges::equal_range(inputs, identity, {}, &Item::identity);
+        const auto results = std::ranges::equal_range(outputs, identity, {}, &Item::identity);
+        next = own.end();
+        if (identity == Item::kNoIdentity) continue;
+        const auto placed =
+            place_of({own.begin(), own.end()}, {results.begin(), results.end()}, delivery, traffic);
+        if (placed) all.push_back(*placed);
+    }
+    sim::stable_sort(all, [](const Placed& a, const Placed& b) {
+        return a.stream != b.stream ? a.stream < b.stream : a.place < b.place;
+    });
+    return all;
+}
+
+/// Describes in `verdict` how `ahead` overtook `late`.
+void tell_overtaking(const Placed& late, const Placed& ahead, const Delivery& delivery,
+                     const Traffic& traffic, PropertyVerdict& verdict) {
+    const state::Ledger& book = traffic.book;
+    const bool is_of_group = delivery.to.empty();
+    const auto name = [&](const Placed& each) {
+        return is_of_group ? traffic.name_of(each.source)
+                           : fmt::format("record \"{}\"", id_of(each.source, traffic));
+    };
+    verdict.summary = fmt::format("{} overtook {}, which {} before it", name(ahead), name(late),
+                                  delivery.from.empty() ? "was sent" : "is in " + delivery.from);
+    verdict.expected = fmt::format("{} before {}", name(late), name(ahead));
+    verdict.observed = is_of_group
+                           ? "group " + delivery.group + " processed them in the opposite order"
+                           : fmt::format("they are at {} and at {}", traffic.name_of(late.output),
+                                         traffic.name_of(ahead.output));
+    const auto stored = [&](const Item& each) {
+        return is_of_group ? each.event : book.logs().written().at(each.written).written;
+    };
+    verdict.witness = {{late.source.event, "the earlier record"},
+                       {ahead.source.event, "the later record"},
+                       {stored(ahead.output), "the later record arrives"},
+                       {stored(late.output), "the earlier record arrives"}};
+    verdict.responsible = {
+        Party::kUnknown,
+        "the requests do not show whether the library or the application changed the order"};
+    if (!is_of_group) {
+        const Item& output = late.output;
+        const state::SentBatch* batch = book.sends().batch_of(output.send);
+        verdict.subjects = {
+            {"records", book.partition_name(output.partition), ahead.place, late.place + 1}};
+        verdict.responsible->client = book.sends().producer_name(output.send.producer);
+        if (batch && batch->producer_id < 0 && output.event < ahead.output.event) {
+            verdict.responsible->evidence =
+                "a producer without idempotence let a later batch pass an unacknowledged one. This "
+                "is a bug of the library if the application allows only one request in flight";
+        }
+        if (batch) verdict.witness.push_back({batch->retried, "an attempt fails"});
+    }
+    keep_few(verdict.witness);
+}
+
+}  // namespace
+
+void add_order(const Traffic& traffic, Verdict& verdict) {
+    PropertyVerdict order{.name = std::string(to_string(Property::kAppOrder)),
+                          .reason = "no delivery states an order"};
+    std::int64_t records = 0;
+    for (const Delivery& delivery : traffic.setup.deliveries) {
+        if (delivery.order == Delivery::Order::kNone) continue;
+        const std::string_view by = delivery.order == Delivery::Order::kKey ? "key" : "partition";
+        if (order.status == Status::kVacuous) order.status = Status::kHeld;
+        order.promise = Promise::kPromised;
+        if (order.cases == 0) order.reason = fmt::format("the scenario asks for order by {}", by);
+        const std::vector<Placed> all = all_placed(delivery, traffic);
+        const Placed* ahead = nullptr;  // The latest input of the stream that has an output so far.
+        bool has_compared = false;
+        for (const Placed& each : all) {
+            const bool is_first = !ahead || ahead->stream != each.stream;
+            has_compared = has_compared || !is_first;
+            if (is_first || each.rank > ahead->rank) {
+                ahead = &each;
+            } else if (++order.cases == 1) {
+                order.status = Status::kViolated;
+                tell_overtaking(each, *ahead, delivery, traffic, order);
+            }
+        }
+        records += std::ssize(all);
+        if (has_compared || order.cases > 0) continue;
+        order.status = Status::kUndecided;
+        order.summary = fmt::format("no two delivered records have the same {}", by);
+    }
+    order.exposure = {{"records", records}};
+    if (order.cases > 0) {
+        verdict.run_impact.impacts.push_back({Impact::kReordered, order.cases, records,
+                                              "records were delivered out of order", order.name,
+                                              order.summary});
+    }
+    // A producer without idempotence may reorder its records. Only the scenario can say that the
+    // application has configured the producer to prevent this.
+    const PropertyVerdict* of_sends = verdict.find(Property::kOrderProducer);
+    if (order.promise == Promise::kNone && of_sends && of_sends->has_violation() &&
+        of_sends->promise == Promise::kNone) {
+        verdict.missing_checks.push_back(
+            {"whether the application needs the order that its producer changed. If it does, add "
+             "this line to its [[app.delivery]].",
+             {"order = \"partition\""}});
+    }
+    verdict.properties.push_back(std::move(order));
+}
+
+}  // namespace assize::checkers::app

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/app/moment.h"
+#include "checkers/app/protocol_history.h"
 #include "checkers/core/event_of.h"
 #include "checkers/state/clients/names.h"
 #include "model/facts.h"
@@ -68,6 +69,9 @@ public:
     const std::optional<Moment>& completed() const { return completed_; }
     /// Returns true if Assize stopped the application because the application was idle.
     bool was_stopped_idle() const { return was_stopped_idle_; }
+
+    /// This part receives its events and the responses to clients directly.
+    ProtocolHistory protocol;
 
 private:
     void on_identified(const model::RecordIdentified& fact);

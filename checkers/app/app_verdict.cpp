@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/client_protocol.h"
 #include "checkers/app/comparison.h"
 #include "checkers/app/story.h"
 #include "checkers/explain/impact/impact_totals.h"
@@ -241,10 +242,17 @@ void add_app_verdict(const AppSetup& setup, const AppHistory& history, const Run
     for (const Delivery& each : all) found.push_back(compare(each, all, traffic));
     for (const Property each : {Property::kAppAtLeastOnce, Property::kAppAtMostOnce})
         add_property(each, all, found, traffic, verdict);
+    std::vector<Breach> derived;
+    for (std::size_t i = 0; i < all.size(); ++i) {
+        if (!all[i].at_least_once || found[i].summary.lost == 0) continue;
+        if (auto breach = breach_behind(*found[i].first_lost, all[i], traffic))
+            derived.push_back(std::move(*breach));
+    }
     for (Comparison& each : found) verdict.deliveries.push_back(std::move(each.summary));
     if (auto check = missing_check(traffic, all))
         verdict.missing_checks.push_back(std::move(*check));
     withdraw_unknown(traffic, verdict);
+    add_client_protocol(traffic, derived, verdict);
 
     sort_worst_first(verdict.run_impact.impacts);
     if (history.damaged_lines() > 0)

@@ -371,7 +371,7 @@ Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
 
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic) {
     const auto found = std::ranges::find_if(lost.outputs, [&](const Item& each) {
-        if (!each.send.known()) return false;
+        if (!each.send.known() || traffic.breach_of(each)) return false;
         // Do not blame the cluster for a send with acks=0, which has no guarantee. A transactional
         // send counts only if the producer was told that its transaction committed.
         const state::Send send = traffic.book.sends().at(each.send);

@@ -45,7 +45,7 @@ Comparison compare(const Delivery& delivery, const std::vector<Delivery>& all,
                    const Traffic& traffic);
 
 /// Returns an output that a broker acknowledged but that is missing from all logs. Returns null if
-/// the case has no such output.
+/// the case has no such output, or if a breach of client.protocol caused the loss.
 const Item* lost_by_cluster(const Case& lost, const Traffic& traffic);
 
 }  // namespace assize::checkers::app

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/client_protocol.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers::app {
@@ -38,11 +39,13 @@ public:
                          [](const Item& each) { return each.presence > Presence::kUnknown; });
         const Item* of_cluster = lost_by_cluster(case_, traffic_);
         const sim::EventId commit = add_commit();
+        blame(Party::kUnknown, "the requests do not show what the library told the application");
         std::string cause = of_cluster                        ? why_cut(*of_cluster)
                             : attempt != case_.outputs.rend() ? why_failed(*attempt)
                             : delivery_.from.empty()          ? why_unsent()
                                                               : why_passed(commit);
         add_final_read();
+        if (const auto breach = breach_behind(case_, delivery_, traffic_)) return tell(*breach);
         keep_few(verdict_.witness);
         if (!of_cluster && commit == kNoEvent && traffic_.history.was_stopped_idle())
             cause += ". Assize stopped the idle application: raise app.timeout if it needs longer";
@@ -66,8 +69,10 @@ public:
                                 ? fmt::format("{} such lines", times)
                                 : fmt::format("it is at {} and at {}", traffic_.name_of(first),
                                               traffic_.name_of(second));
+        blame(Party::kUnknown, "both the application and its library can repeat work");
         std::string cause = !is_of_group && first.send == second.send ? why_retried(first, second)
                                                                       : why_redone(first, second);
+        if (const Breach* breach = traffic_.breach_of(first)) return tell(*breach);
         keep_few(verdict_.witness);
         return cause;
     }
@@ -86,10 +91,65 @@ public:
         if (!fetches_.empty()) step(fetches_.front().event, "the application gets it");
         step(output.event, "its result");
         keep_few(verdict_.witness);
-        return "the application worked on aborted records: set isolation.level=read_committed";
+        blame(Party::kUnknown, "no fetch of the application returned the record");
+        const auto& spans = traffic_.spans_of(input_.partition);
+        const auto reader_of = [&](const state::ReadSpan* span) {
+            return traffic_.run.setup().consumer(book_.read_spans().reader_name(span->reader));
+        };
+        if (spans.empty() ||
+            !std::ranges::all_of(spans, &ConsumerSetup::reads_committed, reader_of)) {
+            if (!fetches_.empty()) blame(Party::kApplication, "it fetches with read_uncommitted");
+            return "the application worked on aborted records: set isolation.level=read_committed";
+        }
+        verdict_.responsible =
+            fetches_.empty()
+                ? Responsibility{Party::kLibrary,
+                                 "with read_committed, the library must drop the records that the "
+                                 "Fetch response marks as aborted",
+                                 reader_of(spans.front())->name}
+                : Responsibility{Party::kCluster, "no Fetch response marked the record as aborted"};
+        return "the application got an aborted record although it fetches with read_committed";
     }
 
 private:
+    // --- The responsible party.
+
+    void blame(Party party, std::string evidence) {
+        verdict_.responsible = {party, std::move(evidence)};
+    }
+
+    /// Blames the application if it usually marks its inputs as done too early. One early mark
+    /// proves nothing, because the library may have misled the application. Returns `fix` as the
+    /// end of a sentence, unless the application evidently waits already.
+    std::string unless_it_waits(std::string_view fix) {
+        const Habit habit = habit_of(delivery_, traffic_);
+        if (habit.is_hasty()) {
+            blame(Party::kApplication,
+                  fmt::format("it {} {} of {} other records before {}",
+                              delivery_.from.empty() ? "accepted" : "committed the offsets of",
+                              habit.early, habit.all,
+                              delivery_.to.empty() ? "it had processed them"
+                                                   : "a broker had acknowledged their output"));
+        }
+        if (!habit.waits()) return fmt::format(": {}", fix);
+        return ". It did wait for all other records: check whether its library reported an error "
+               "for this one";
+    }
+
+    /// Replaces the likely cause, whose advice assumes a correct client, with a breach.
+    std::string tell(const Breach& breach) {
+        verdict_.responsible = breach.as_cause();
+        std::vector<WitnessStep>& witness = verdict_.witness;
+        keep_few(witness);
+        // Keep the end of the story, and give the breach priority over the other steps.
+        if (witness.size() + breach.witness.size() > kMaxWitness)
+            witness.erase(witness.begin(), witness.end() - 3);
+        witness.insert(witness.begin(), breach.witness.begin(), breach.witness.end());
+        keep_few(witness);
+        return "the client violated client.protocol, which requires " +
+               std::string(breach.expected);
+    }
+
     // --- Losses.
 
     std::string why_cut(const Item& output) {
@@ -98,6 +158,9 @@ private:
         if (output.written != kNoNumber) step(batch_of(output).cut, "drops the output");
         verdict_.observed =
             fmt::format("{} was acknowledged, and is in no log", book_.name_of(output.send));
+        blame(Party::kCluster, "a broker had acknowledged the output");
+        if (send.acks == 1)
+            blame(Party::kApplication, "it writes with acks=1, which allows losses");
         return fmt::format("the cluster lost its output after the acknowledgement{}",
                            send.acks == 1 ? ": write with acks=all"
                                           : ", not the application: see durability.acked-survives");
@@ -112,15 +175,17 @@ private:
             verdict_.observed = fmt::format("its output {} was sent, and is in no log", name);
             if (const AppHistory::Stop* stop = first_stop_between(output.event, failed)) {
                 add_stop(stop);
-                return fmt::format(
-                    "{} before its output was acknowledged: flush before a record counts as done",
-                    stop->what);
+                return stop->what + " before its output was acknowledged" +
+                       unless_it_waits("flush before a record counts as done");
             }
             step(failed, "it is not written");
-            if (book_.sends().at(output.send).acks == 0)
+            if (book_.sends().at(output.send).acks == 0) {
+                blame(Party::kApplication, "it writes with acks=0, which allows losses");
                 return "with acks=0 a failed send goes unnoticed: write with acks=all";
-            return "the application went on without an acknowledgement: wait for the result of "
-                   "each send, and send again after an error";
+            }
+            return "the application went on without an acknowledgement" +
+                   unless_it_waits(
+                       "wait for the result of each send, and send again after an error");
         }
         const state::WrittenBatch& batch = batch_of(output);
         const bool is_open = batch.closed_by == kNoNumber;
@@ -131,6 +196,13 @@ private:
             return "the transaction was never committed: commit it before the input counts as done";
         const sim::EventId marker = book_.logs().written()[batch.closed_by].written;
         step(marker, "its output is aborted");
+        const state::Send send = book_.sends().at(output.send);
+        if (send.ok() && send.transaction != kNoNumber &&
+            book_.transactions().all()[send.transaction].is_told(
+                state::Transaction::End::kCommit)) {
+            blame(Party::kCluster, "the coordinator had confirmed the commit");
+            return "the cluster aborted a committed transaction: see atomicity.transaction";
+        }
         const auto timeouts = traffic_.history.timeouts().equal_range(batch.producer_id);
         for (auto each = timeouts.first; each != timeouts.second; ++each) {
             if (each->second < batch.written || each->second > marker) continue;
@@ -139,8 +211,12 @@ private:
                    "transaction.timeout.ms, or go back to the input after a refused commit";
         }
         add_stop(first_stop_between(output.event, marker));
-        return "the transaction was aborted, and its work was not done again: after an abort, go "
-               "back to the committed offsets, and commit them only in the transaction";
+        return fmt::format(
+            "the transaction was aborted, and its work was not done again: after an abort, {}{}",
+            delivery_.from.empty() ? "send the records again" : "go back to the committed offsets",
+            delivery_.from.empty() || commits_in_transactions()
+                ? ""
+                : ", and commit them only in the transaction");
     }
 
     std::string why_unsent() {
@@ -162,16 +238,18 @@ private:
             const bool is_stop = stop != history.stops().end();
             step(is_stop ? stop->moment.event : history.completed()->event, "before it was sent");
             return fmt::format(
-                "it was still in the producer's buffer when {}: flush, and accept a record only "
-                "after its acknowledgement",
-                is_stop ? stop->what : "the application ended");
+                "it was still in the producer's buffer when {}{}",
+                is_stop ? stop->what : "the application ended",
+                unless_it_waits("flush, and accept a record only after its acknowledgement"));
         }
         const auto later =
             std::ranges::upper_bound(history.faults(), at + kMoment, {}, &Moment::at);
         if (later != history.faults().begin())
             step(std::prev(later)->event, "the last fault before it");
-        return "its send failed or stayed inside the client: look at the result of each send, and "
-               "accept a record only after its acknowledgement";
+        return "its send failed or stayed inside the client" +
+               unless_it_waits(
+                   "look at the result of each send, and accept a record only after its "
+                   "acknowledgement");
     }
 
     /// Returns the likely reason why the application produced no output for the input. `commit` is
@@ -181,12 +259,21 @@ private:
                                                : "none, and an offset past it is committed";
         if (std::ranges::count(fetches_, input_.send, &Fetch::send) == 0) {
             step(input_.event, "the input");
-            if (!fetches_.empty())
+            if (!fetches_.empty()) {
+                blame(Party::kCluster, "it stored two different records at one offset");
                 return "the cluster gave the application another record at that offset, and lost "
                        "it later";
+            }
+            if (is_passed_by_reset(input_, traffic_)) {
+                if (!has_earlier_commit())
+                    blame(Party::kApplication,
+                          "it asked where to start, and started past the record");
+                return "the application reset its position to an offset past it: set "
+                       "auto.offset.reset=earliest, and do not seek to the end";
+            }
             if (commit == kNoEvent) return "the application ended without fetching it";
-            return "the application never fetched it: begin with auto.offset.reset=earliest, and "
-                   "commit only the offsets of records that were processed";
+            return "the application never fetched it: commit only the offsets of records that were "
+                   "processed";
         }
         const sim::EventId fetch = fetches_.back().event;
         const AppHistory::Stop* stop = first_stop_between(commit, next_commit_);
@@ -200,14 +287,13 @@ private:
         constexpr std::string_view kGuess = "it may have ignored an error, or filtered the record";
         if (!stop) return fmt::format("the application went on without a result: {}", kGuess);
         add_resumption(stop->moment.event, "goes on past it");
-        const std::string advice =
-            fmt::format("commit only after {}",
-                        delivery_.to.empty() ? "the processing" : "the outputs are acknowledged");
+        const std::string advice = unless_it_waits(
+            delivery_.to.empty() ? "commit only after the processing"
+                                 : "commit only after the outputs are acknowledged");
         if (follows_commit)
-            return fmt::format("its offset was committed first, and then {}: {}", stop->what,
-                               advice);
+            return fmt::format("its offset was committed first, and then {}{}", stop->what, advice);
         return fmt::format(
-            "{} after the fetch, and the offset was committed without a result: {}. Or else {}",
+            "{} after the fetch, and the offset was committed without a result{}. Or else {}",
             stop->what, advice, kGuess);
     }
 
@@ -229,6 +315,15 @@ private:
         return first->written;
     }
 
+    /// Returns true if the group had a committed offset at or before the input. A reset is then not
+    /// explained by the application's settings alone.
+    bool has_earlier_commit() const {
+        return std::ranges::any_of(traffic_.groups_of(delivery_), [&](std::uint32_t group) {
+            const auto& all = book_.commits().find(group, input_.partition).written;
+            return !all.empty() && all.front().offset <= input_.offset;
+        });
+    }
+
     void add_final_read() {
         const std::uint32_t partition = book_.find_partition(delivery_.to + "-0");
         const state::ReadSpan* span = book_.read_spans().final_of(partition);
@@ -243,8 +338,12 @@ private:
         const state::SentBatch& sent = *book_.sends().batch_of(first.send);
         step(sent.retried, "the producer does not know of it");
         step(batch_of(second).written, "the second copy");
-        if (sent.producer_id < 0)
+        if (sent.producer_id < 0) {
+            blame(Party::kApplication, "its producer retries, and is not idempotent");
             return "a retry of the producer wrote it again: set enable.idempotence=true";
+        }
+        blame(Party::kUnknown,
+              "Kafka does not always recognize the retry of an idempotent producer");
         return "the producer sent it again in a new epoch, in which the broker sees no duplicate: "
                "raise delivery.timeout.ms, or use transactions";
     }
@@ -270,16 +369,34 @@ private:
             const state::Send send = book_.sends().at(first.send);
             if (batch->retried == kNoEvent && send.ok() && send.ended < second.event) {
                 step(send.ended, "the first copy is acknowledged");
-                return "the application sent it again itself, although the first send had "
+                return "the client sent it again as a new record, although the first send had "
                        "succeeded";
             }
             step(batch->retried, "no acknowledgement yet");
+            if (batch->producer_id < 0)
+                return "the client sent it again as a new record: a send that timed out may still "
+                       "be written, so leave retries to a producer with enable.idempotence=true";
+            if (!send.ok() || send.ended < second.event)
+                return "the client sent it again as a new record: if the application repeats "
+                       "failed "
+                       "sends, note that a send that timed out may still be written";
+            blame(Party::kApplication,
+                  "it sent the record again while its idempotent producer was still handling the "
+                  "first send");
             return "the application sent it again itself: a send that timed out may still be "
                    "written, so leave retries to the idempotent producer";
         }
         step(std::prev(again.base(), 2)->event, "the application gets it");
         step(again->event, "it gets it again");
         const std::string how = stop ? stop->what : "its consumer went back or lost the partition";
+        if (is_in_transaction && commits_in_transactions()) {
+            return fmt::format(
+                "its output was committed, and then {}: after a commit with an unknown result or "
+                "a rebalance, continue at the committed offsets",
+                how);
+        }
+        if (stop || is_in_transaction)
+            blame(Party::kApplication, "it does not commit its results and its offsets together");
         if (is_in_transaction) {
             return fmt::format(
                 "its output was committed without its offset, and then {}: send the "
@@ -302,6 +419,12 @@ private:
     }
 
     // --- Helpers for both losses and repetitions.
+
+    bool commits_in_transactions() const {
+        return std::ranges::any_of(traffic_.groups_of(delivery_), [&](std::uint32_t group) {
+            return traffic_.history.protocol.commits_in_transactions(book_.group_name(group));
+        });
+    }
 
     /// Returns the first crash, pause or shutdown of an application instance between the two
     /// events, or null if there was none.

@@ -8,8 +8,8 @@
 namespace assize::checkers::app {
 
 /// These functions describe a case in `verdict`: they fill in the summary, the expected and
-/// observed values, the witness and the subjects. They return a sentence with the likely cause and
-/// its fix. They do not change whether the guarantee held.
+/// observed values, the witness, the subjects and the responsible party. They return a sentence
+/// with the likely cause and its fix. They do not change whether the guarantee held.
 std::string tell_loss(const Case& lost, const Delivery& delivery, const Traffic& traffic,
                       PropertyVerdict& verdict);
 std::string tell_repeat(const Case& repeated, const Delivery& delivery, const Traffic& traffic,

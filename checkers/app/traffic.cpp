@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/app/client_protocol.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 
@@ -52,6 +53,7 @@ Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
             !span.deliveries.empty())
             spans_[span.partition].push_back(&span);
     }
+    breaches = breaches_in(*this);
 }
 
 // --- Inputs and outputs.
@@ -172,6 +174,25 @@ bool Traffic::is_committed(const Item& input, const std::vector<std::uint32_t>& 
                last->removed == state::kNoEvent;
     };
     return !groups.empty() && std::ranges::all_of(groups, has_passed);
+}
+
+sim::EventId Traffic::first_commit_past(const Item& input,
+                                        const std::vector<std::uint32_t>& groups) const {
+    if (groups.empty() || input.partition == state::kNoNumber) return state::kNoEvent;
+    for (const auto& each : book.commits().find(groups.front(), input.partition).written) {
+        if (each.offset > input.offset && each.written > input.event) return each.written;
+    }
+    return state::kNoEvent;
+}
+
+const Breach* Traffic::breach_of(const Item& output) const {
+    if (!output.send.known()) return nullptr;
+    const state::Send send = book.sends().at(output.send);
+    const auto found = std::ranges::find_if(breaches, [&](const Breach& each) {
+        return (each.batch != state::kNoNumber && each.batch == send.batch) ||
+               (each.transaction != state::kNoNumber && each.transaction == send.transaction);
+    });
+    return found == breaches.end() ? nullptr : &*found;
 }
 
 // --- Names.

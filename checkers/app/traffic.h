@@ -97,6 +97,11 @@ public:
     std::vector<std::uint32_t> groups_of(const Delivery& delivery) const;
     /// Returns true if the last committed offset of every group in `groups` is past the input.
     bool is_committed(const Item& input, const std::vector<std::uint32_t>& groups) const;
+    /// Returns the first commit of an offset past the input by the first of `groups`, or kNoEvent.
+    sim::EventId first_commit_past(const Item& input,
+                                   const std::vector<std::uint32_t>& groups) const;
+    /// Returns the breach that affects the batch or the transaction of an output, or null.
+    const Breach* breach_of(const Item& output) const;
 
     /// These functions return the topics that real clients used, in the order of first use.
     std::vector<std::string> topics_read() const;
@@ -113,6 +118,7 @@ public:
     const AppHistory& history;
     const RunState& run;
     const state::Ledger& book;
+    std::vector<Breach> breaches;  // See breaches_in().
 
 private:
     std::vector<Item> records_of(const std::string& topic, const Delivery& delivery) const;

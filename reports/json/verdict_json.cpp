@@ -8,6 +8,7 @@
 
 #include "reports/json/json_members.h"
 #include "reports/json/json_text.h"
+#include "reports/json/responsibility_json.h"
 
 namespace assize::reports {
 
@@ -105,6 +106,7 @@ static void members(JsonMembers& json, checkers::PropertyVerdict& property) {
     json.optional("cases", property.cases);
     json.optional("exposure", property.exposure);
     json.optional("anomalies", property.anomalies, !property.anomalies.empty());
+    json.if_any("responsible", property.responsible);
 }
 
 static void members(JsonMembers& json, checkers::Expectation& expectation) {

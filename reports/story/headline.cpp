@@ -210,6 +210,18 @@ std::string in_words(const ImpactTotal& impact) {
                        words_of_impact(impact).participle);
 }
 
+std::string in_words(const checkers::Responsibility& responsible) {
+    using enum checkers::Party;
+    const std::string library = responsible.library.empty() ? "" : " " + responsible.library;
+    return fmt::format("{}, because {}.",
+                       responsible.party == kCluster       ? "The cluster is responsible"
+                       : responsible.party == kApplication ? "The application is responsible"
+                       : responsible.party == kLibrary
+                           ? "The client library" + library + " is responsible"
+                           : "Assize cannot tell who is responsible",
+                       responsible.evidence);
+}
+
 std::string in_words(const checkers::LimitVerdict& verdict) {
     const auto figure = [&](std::int64_t value) {
         using enum checkers::ServiceLimit::Unit;

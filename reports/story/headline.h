@@ -52,5 +52,7 @@ std::string in_words(const checkers::ImpactTotal& impact);
 
 /// Returns "write_outage was 9.812 s (limit: 5 s)".
 std::string in_words(const checkers::LimitVerdict& verdict);
+/// Returns a complete sentence that names the party and gives the evidence.
+std::string in_words(const checkers::Responsibility& responsible);
 
 }  // namespace assize::reports

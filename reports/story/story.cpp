@@ -54,6 +54,34 @@ void add_cause(Sentences& all, const Headline& headline) {
     }
 }
 
+/// Returns the violation whose responsible party the report names, or null. This is the violation
+/// in the headline if it fails the run, and otherwise the first one that does.
+const PropertyVerdict* failure_with_party(const checkers::Verdict& verdict,
+                                          const Headline& headline) {
+    const PropertyVerdict* found = nullptr;
+    for (const checkers::Objection& each : objections_to(verdict)) {
+        if (each.property && each.property->responsible &&
+            (!found || each.property == headline.about))
+            found = each.property;
+    }
+    return found;
+}
+
+void add_responsible(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
+    const PropertyVerdict* failure = failure_with_party(verdict, headline);
+    if (!failure) return;
+    for (const PropertyVerdict* each :
+         {failure, verdict.find(checkers::Property::kClientProtocol)}) {
+        const auto is_told = [&](const std::string& one) {
+            return one.find(each->summary) != one.npos;
+        };
+        if (!each || !each->responsible || std::ranges::any_of(all, is_told)) continue;
+        if (each != headline.about)
+            add_sentence(all, fmt::format("in addition, {} ({})", each->summary, each->name));
+        add_sentence(all, in_words(*each->responsible));
+    }
+}
+
 /// Adds sentences for what the headline does not mention: other serious impacts (such as lost
 /// records or stuck clients), other known causes of violations, and other exceeded limits.
 void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
@@ -249,6 +277,7 @@ std::vector<std::string> reasons_for(const RunSummary& run, const Headline& head
     if (const checkers::ThrottledClient* client = throttled_client(run.verdict, headline))
         add_sentence(all, in_words(*client));
     add_cause(all, headline);
+    add_responsible(all, run.verdict, headline);
     add_other_effects(all, run.verdict, headline);
     add_unknowns(all, run.verdict, headline);
     if (!run.bug.empty()) add_sentence(all, "this run has the planted bug " + run.bug);
@@ -281,6 +310,12 @@ std::string exit_code_sentence(const RunSummary& run, const Headline& headline) 
 std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Headline& headline) {
     Sentences all;
     if (headline.tone == Tone::kGood) return all;
+    // Advice about settings assumes a client that follows the protocol.
+    const PropertyVerdict* failure = failure_with_party(verdict, headline);
+    if (failure && !failure->caveat && failure->responsible->party == checkers::Party::kLibrary)
+        return {
+            "Try the newest release of the client library. If it also fails, report this run to "
+            "its maintainers."};
     const auto& refusals = verdict.run_impact.refusals;
     if (!refusals.empty()) {
         const std::string& fix =

@@ -28,7 +28,8 @@ Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& 
             .expected = verdict.expected,
             .observed = verdict.observed,
             .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason,
-            .caveat = caveat};
+            .caveat = caveat,
+            .responsible = verdict.responsible};
 }
 
 /// Returns true if `limits` makes this violation a failure, whether or not `assize run` would fail

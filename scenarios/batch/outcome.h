@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,7 @@ struct Failure {
     std::string unpromised = {};  // Why the guarantee was not promised. Empty if it was promised.
     /// The id of the violation's known cause, or "" if the cause is unknown.
     std::string caveat = {};
+    std::optional<checkers::Responsibility> responsible = std::nullopt;  // Only with real clients.
     bool operator==(const Failure&) const = default;
 };
 

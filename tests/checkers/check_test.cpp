@@ -110,11 +110,14 @@ TEST(CheckerSet, each_property_is_answered_once) {
 TEST(CheckerSet, the_verdict_has_each_property_of_the_table_in_its_order) {
     ToldTrial trial;
     const Verdict& verdict = trial.finish();
-    // Those of a real application come first in the table, and only sessions have them.
-    const auto rows = all_properties().subspan(static_cast<std::size_t>(Property::kAtomicity));
+    // Only sessions have the guarantees about real clients.
+    std::vector<const PropertyRow*> rows;
+    for (const PropertyRow& row : all_properties()) {
+        if (row.category != PropertyCategory::kApp) rows.push_back(&row);
+    }
     ASSERT_EQ(verdict.properties.size(), rows.size());
     for (std::size_t i = 0; i < verdict.properties.size(); ++i) {
-        EXPECT_EQ(find_property(verdict.properties[i].name), &rows[i]);
+        EXPECT_EQ(find_property(verdict.properties[i].name), rows[i]);
     }
     EXPECT_EQ(find_property("durability"), nullptr);
 }

@@ -12,7 +12,8 @@ import struct
 import time
 import unittest
 
-from own_client import DELETE_TOPICS, Client, batch, fetch, produce, request, write_to_leader
+from own_client import (API_VERSIONS, DELETE_TOPICS, Client, batch, fetch, produce, request,
+                        write_to_leader)
 from serving import HERE, Server, ServeTest, assize, property_of, violated
 
 SURVIVES = "durability.acked-survives"
@@ -85,7 +86,8 @@ class Verdict(ServeTest):
 
     def test_a_broken_promise_becomes_a_plan_that_needs_no_session(self):
         server = self.lose_three(-1, "--bug", "acknowledge_before_isr")
-        self.assertIn(SURVIVES, violated(server.stop(exit_code=1)))
+        lost = property_of(server.stop(exit_code=1), SURVIVES)
+        self.assertEqual((lost["status"], lost["responsible"]["party"]), ("violated", "cluster"))
         for command in "shrink", "why":
             self.assertIn("--as-plan", assize(command, server.run).stderr)
         own_plan = f"{server.run}/plan.toml"
@@ -121,6 +123,22 @@ class Verdict(ServeTest):
             offsets = [client.write(batch(b"x", sequence=each)) for each in (2, 1, 2)]
         self.assertEqual(offsets, [None, 1, 2])
         self.assertEqual(violated(server.stop()), set())
+
+    def test_the_library_is_named_if_it_reuses_a_sequence_number_for_other_records(self):
+        for software, library in (b"\5mine\0041.2", "mine 1.2"), (None, ""):
+            server = self.serve(self.scenario(), "--speed", 5)
+            write_to_leader(server.ports, batch(b"first", sequence=0))
+            with Client(server.ports[0]) as client:
+                if software:
+                    client.ask(request(API_VERSIONS, 3, b"\0" + software + b"\0"))
+                self.assertEqual(client.write(batch(b"other", sequence=0)), 0)
+            verdict = server.stop(exit_code=1)
+            for name in "client.protocol", SURVIVES:
+                responsible = property_of(verdict, name)["responsible"]
+                self.assertEqual((responsible["party"], responsible["library"]),
+                                 ("library", library))
+            self.assertRegex(assize("replay", server.run).stdout,
+                             f"The client library {library} ?is responsible")
 
     def test_fetch_sessions_and_seeks_are_followed(self):
         server = self.serve(self.scenario())

@@ -19,10 +19,6 @@ namespace {
 
 using InventedError = InventedErrors::Answer;
 
-/// The Produce errors that Kafka can return even though it has written the batch.
-constexpr std::string_view kErrorsAfterAppend =
-    "DUPLICATE_SEQUENCE_NUMBER KAFKA_STORAGE_ERROR NOT_ENOUGH_REPLICAS_AFTER_APPEND "
-    "NOT_LEADER_OR_FOLLOWER REQUEST_TIMED_OUT UNKNOWN_SERVER_ERROR UNKNOWN_TOPIC_OR_PARTITION";
 /// The Produce errors after which a producer resends its batches with other sequence numbers.
 constexpr std::string_view kRenumberingErrors =
     "MESSAGE_TOO_LARGE OUT_OF_ORDER_SEQUENCE_NUMBER UNKNOWN_PRODUCER_ID";

@@ -10,6 +10,11 @@
 
 namespace assize::checkers {
 
+/// The Produce errors that Kafka can return even though it has written the batch.
+inline constexpr std::string_view kErrorsAfterAppend =
+    "DUPLICATE_SEQUENCE_NUMBER KAFKA_STORAGE_ERROR NOT_ENOUGH_REPLICAS_AFTER_APPEND "
+    "NOT_LEADER_OR_FOLLOWER REQUEST_TIMED_OUT UNKNOWN_SERVER_ERROR UNKNOWN_TOPIC_OR_PARTITION";
+
 // Functions that find out what state a log had for an idempotent producer. Caveats use them to
 // explain duplicates, reorderings and false acknowledgements.
 // Source: KIP-98, KIP-360.

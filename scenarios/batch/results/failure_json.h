@@ -1,6 +1,7 @@
 #pragma once
 
 #include "reports/json/json_members.h"
+#include "reports/json/responsibility_json.h"
 #include "scenarios/batch/outcome.h"
 
 namespace assize::scenarios {
@@ -14,6 +15,7 @@ inline void members(reports::JsonMembers& json, Failure& failure) {
     json.required("observed", failure.observed);
     json.required("unpromised", failure.unpromised);
     json.optional("caveat", failure.caveat);
+    json.if_any("responsible", failure.responsible);
 }
 
 }  // namespace assize::scenarios

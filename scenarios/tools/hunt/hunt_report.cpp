@@ -48,6 +48,7 @@ std::string effect_of_failure(const Failure& failure) {
         {"app.at-most-once", "duplicated records"},
         {"app.progress", "left the application stuck"},
         {"atomicity.transaction", "applied only a part of a transaction"},
+        {"client.protocol", "had a client that violated the protocol"},
         {"delivery.at-least-once", "did not deliver every acknowledged record"},
         {"delivery.at-most-once", "duplicated records"},
         {"durability.acked-survives", "lost acknowledged records"},
@@ -241,6 +242,7 @@ private:
     void add_evidence(const FailureKind& kind) {
         const Failure& failure = kind.failure;
         document_.paragraph(sentence_about(failure));
+        if (failure.responsible) document_.paragraph(reports::in_words(*failure.responsible));
         if (const checkers::CaveatInfo* caveat = checkers::find_caveat(failure.caveat)) {
             document_.paragraph(reports::caveat_sentence(*caveat) + " " +
                                 as_sentence(caveat->summary));

@@ -99,6 +99,35 @@ public:
     }
     const PropertyVerdict& least() const { return *judged.find(Property::kAppAtLeastOnce); }
     const PropertyVerdict& most() const { return *judged.find(Property::kAppAtMostOnce); }
+    const PropertyVerdict& protocol() const { return *judged.find(Property::kClientProtocol); }
+    /// Returns the status of client.protocol, and the party that is responsible for a loss.
+    std::string judge_protocol() {
+        judge();
+        note_fired(protocol());
+        return fmt::format("{} {}", to_string(protocol().status),
+                           least().responsible ? to_string(least().responsible->party) : "nobody");
+    }
+    void tell_client(ProtocolHistory::Told kind, const std::string& client,
+                     const std::string& partition, std::int64_t value) {
+        history_.protocol.on_told(kind, client, partition, {value, last_});
+    }
+    /// Makes shop send a batch with one record. The batch has the number of the send.
+    std::uint64_t attempt(const std::string& id, std::int64_t sequence) {
+        const std::int64_t number = begin_send("invoices", id);
+        const auto as_batch = static_cast<std::uint64_t>(number);
+        send(number);
+        set_sequence(as_batch, sequence);
+        batch(as_batch, {number});
+        return as_batch;
+    }
+    std::int64_t store(std::uint64_t number) {
+        const std::int64_t offset = next_offset("invoices", static_cast<std::int64_t>(number));
+        write(number, offset);
+        return offset;
+    }
+    void fail(std::uint64_t number, std::string_view error) {
+        tell("shop", model::ProducerBatchRetried{"invoices-0", number, error, 1}, {});
+    }
     const std::string& cause() const { return judged.deliveries.at(0).causes.at(0); }
 
     Verdict judged;
@@ -113,8 +142,13 @@ private:
         config.consumers = {{.name = "billing", .topics = {"orders"}}};
         return config;
     }
-    void on_event(const sim::Event& event) override { history_.on_event(event); }
+    void on_event(const sim::Event& event) override {
+        last_ = {event.at, event.id};
+        history_.on_event(event);
+        history_.protocol.on_event(event);
+    }
 
+    Moment last_;
     AppSetup setup_;
     AppHistory history_{trace()};
     std::int64_t sends_ = 0;
@@ -244,6 +278,7 @@ TEST(AppVerdict, a_loss_after_the_acknowledgement_is_named_as_that_of_the_cluste
     script.complete();
     EXPECT_EQ(script.judge(), "violated undecided, 1 lost, 1 by cluster");
     EXPECT_THAT(script.cause(), HasSubstr("the cluster lost its output"));
+    EXPECT_EQ(script.least().responsible->party, Party::kApplication);  // It chose acks=1.
 }
 
 TEST(AppVerdict, deliveries_into_one_topic_share_its_records) {
@@ -390,6 +425,156 @@ TEST(AppVerdict, a_topic_with_far_fewer_records_than_the_input_is_not_proposed_a
     script.add("invoices", {"a"});
     script.judge();
     EXPECT_TRUE(script.judged.missing_checks.empty());
+}
+
+// --- client.protocol, and the responsible party.
+
+using Told = ProtocolHistory::Told;
+
+TEST(ClientProtocol, sequence_numbers_may_be_reused_unless_their_batch_may_have_been_written) {
+    enum Course { kWritten, kNotWritten, kNewEpoch, kDeniedByFault };
+    const std::pair<Course, std::string> rows[] = {{kWritten, "violated library"},
+                                                   {kNotWritten, "held nobody"},
+                                                   {kNewEpoch, "held nobody"},
+                                                   {kDeniedByFault, "held cluster"}};
+    for (const auto& [course, expected] : rows) {
+        AppScript script({kOfAccepted});
+        script.identity(7, 0);
+        const std::uint64_t first = script.attempt("first", 0);
+        script.ack(first, script.store(first));
+        script.accept("first");
+        const std::uint64_t old = script.attempt("a", 1);
+        if (course != kNotWritten) script.store(old);
+        if (course == kDeniedByFault) {
+            script.tell("broker-1",
+                        model::AnswerInvented{"Produce", "INVALID_RECORD", false, sim::HostId(0), 1,
+                                              "NONE", "invoices-0"},
+                        {});
+        }
+        script.fail(old, "REQUEST_TIMED_OUT");
+        if (course == kNewEpoch) script.identity(7, 1);
+        const std::uint64_t next = script.attempt("b", course == kNewEpoch ? 0 : 1);
+        script.ack(next, course == kWritten || course == kDeniedByFault ? 1 : script.store(next));
+        script.accept("b");
+        script.complete();
+        EXPECT_EQ(script.judge_protocol(), expected) << course;
+        if (course != kWritten) continue;
+        EXPECT_EQ(script.judged.deliveries[0].lost_by_cluster, 0);
+        EXPECT_EQ(script.judged.find(Property::kAckedSurvives)->responsible->party,
+                  Party::kLibrary);
+    }
+}
+
+TEST(ClientProtocol, a_failed_commit_must_be_retried_or_aborted_or_followed_by_a_new_epoch) {
+    enum Course { kIgnored, kRetried, kAborted, kNewEpoch };
+    for (const Course course : {kIgnored, kRetried, kAborted, kNewEpoch}) {
+        AppScript script({});
+        script.producer("shop").begin(1, 1);
+        script.add("invoices", {"a"});
+        script.ask_for_end(true);
+        if (course == kRetried || course == kAborted) script.end(course == kRetried);
+        script.begin(2, course == kNewEpoch ? 2 : 1);
+        EXPECT_EQ(script.judge_protocol(), course == kIgnored ? "violated nobody" : "held nobody");
+    }
+}
+
+TEST(ClientProtocol, a_record_must_not_be_accepted_after_its_transaction_has_failed) {
+    for (const bool is_accepted_later : {true, false}) {
+        AppScript script({kOfAccepted});
+        script.producer("shop").begin(1);
+        script.add("invoices", {"a"});
+        if (!is_accepted_later) script.accept("a");
+        script.ask_for_end(true);
+        script.marker(script.next_offset("invoices", std::nullopt), false);
+        script.accept("a");
+        script.complete();
+        EXPECT_EQ(script.judge_protocol(), is_accepted_later ? "violated unknown" : "held unknown");
+    }
+}
+
+TEST(ClientProtocol, a_member_must_not_take_back_the_commit_of_the_new_owner) {
+    struct Row {
+        bool has_owner_committed;
+        std::string member;
+        std::int64_t offset;
+        std::int32_t coordinator_epoch;
+        Status status;
+    };
+    const Row rows[] = {{true, "old", 1, 0, Status::kViolated}, {false, "old", 1, 0, Status::kHeld},
+                        {true, "old", 3, 0, Status::kHeld},     {true, "old", 1, 1, Status::kHeld},
+                        {true, "new", 1, 0, Status::kHeld},     {true, "", 1, 0, Status::kHeld}};
+    for (const Row& row : rows) {
+        AppScript script({});
+        script.add("orders", {"a", "b", "c"});
+        script.fetch(0, 3);
+        script.tell("broker-1", model::MemberAssigned{"billing", "old", 0, 1, "orders-0"}, {});
+        script.tell("broker-1", model::MemberAssigned{"billing", "new", 0, 2, "orders-0"}, {});
+        script.tell("broker-1", model::MemberAssigned{"billing", "old", 0, 2, ""}, {});
+        if (row.has_owner_committed)
+            script.tell("broker-1",
+                        model::OffsetCommitted{"billing", "orders-0", 2, "new", 2, 0, 0}, {});
+        script.tell("broker-1",
+                    model::OffsetCommitted{"billing", "orders-0", row.offset, row.member, 2,
+                                           row.coordinator_epoch, 1},
+                    {});
+        script.judge();
+        EXPECT_EQ(script.protocol().status, row.status) << &row - rows;
+    }
+}
+
+TEST(ClientProtocol, a_position_may_jump_over_a_required_record_only_for_a_reason) {
+    enum Reason { kNone, kFetchError, kReset, kCommit, kRestart, kNotDeclared };
+    const std::pair<Reason, std::string> rows[] = {
+        {kNone, "violated unknown"},  {kFetchError, "violated library"},
+        {kReset, "held application"}, {kCommit, "held unknown"},
+        {kRestart, "held unknown"},   {kNotDeclared, "held unknown"}};
+    for (const auto& [reason, expected] : rows) {
+        AppScript script(reason == kNotDeclared ? std::vector<Delivery>() : std::vector{kOfGroup});
+        script.add("orders", {"a", "b", "c"});
+        script.fetch(0, 1);
+        script.process({0});
+        if (reason == kFetchError) script.tell_client(Told::kFetchFailed, "billing", "orders-0", 1);
+        if (reason == kReset) script.tell_client(Told::kOffset, "billing", "orders-0", 2);
+        if (reason == kCommit) script.commit(2);
+        if (reason == kRestart) script.crash();
+        script.fetch(2, 3);
+        script.process({2});
+        script.commit(3);
+        EXPECT_EQ(script.judge_protocol(), expected) << reason;
+        EXPECT_EQ(script.cause().find("auto.offset.reset") != std::string::npos, reason == kReset);
+    }
+}
+
+TEST(ClientProtocol, an_idempotent_producer_must_retry_at_a_new_leader_that_it_knows) {
+    enum Course { kDropped, kGaveUpAtOnce, kNoLeader, kNewEpoch, kLeaderUnreachable, kHasty };
+    for (const Course course :
+         {kDropped, kGaveUpAtOnce, kNoLeader, kNewEpoch, kLeaderUnreachable, kHasty}) {
+        AppScript script({kOfAccepted});
+        script.identity(7, 0);
+        const auto deliver = [&](const std::string& id, std::int64_t sequence) {
+            if (course == kHasty) script.accept(id);
+            const std::uint64_t number = script.attempt(id, sequence);
+            script.ack(number, script.store(number));
+            script.accept(id);
+        };
+        deliver("a", 0);
+        script.receiver(2);
+        script.fail(script.attempt("b", 1), "NOT_LEADER_OR_FOLLOWER");
+        script.tell_client(Told::kLeader, "shop", "invoices-0", course == kNoLeader ? -1 : 1);
+        if (course != kGaveUpAtOnce) script.wait(sim::Duration::milliseconds(300));
+        script.accept("b");
+        if (course == kLeaderUnreachable) script.wait(sim::Duration::seconds(2));
+        if (course == kNewEpoch) script.identity(7, 1);
+        script.receiver(1);
+        deliver("c", course == kNewEpoch ? 0 : 1);
+        script.complete();
+        EXPECT_EQ(script.judge_protocol(), course == kDropped ? "violated library"
+                                           : course == kHasty ? "held application"
+                                                              : "held unknown")
+            << course;
+        EXPECT_EQ(script.cause().find("wait for the result") != std::string::npos,
+                  course == kHasty);
+    }
 }
 
 }  // namespace

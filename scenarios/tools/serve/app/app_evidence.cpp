@@ -67,6 +67,7 @@ AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim
         if (each.membership) setup_.simulated_groups.insert(each.membership->group);
     }
     router_.add(history_);
+    router_.add(history_.protocol);
     process.simulation().trace().subscribe(*this);
     if (!plan_) return;
     for (const auto& [topic, part] : plan_->identity)

@@ -49,6 +49,7 @@ public:
     /// file.
     std::int64_t results_of(const DeliveryPlan& delivery) const;
     std::int64_t accepted() const { return std::ssize(history_.accepted()); }
+    checkers::app::ProtocolHistory& protocol() { return history_.protocol; }
 
     /// Adds the results for the delivery guarantees to `verdict`, and recomputes its overall
     /// result.

@@ -64,6 +64,7 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
     evidence_ = std::make_unique<AppEvidence>(world.plan(), setup, process);
     recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
+    recorder_->inform(evidence_->protocol());
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
 }
@@ -239,6 +240,10 @@ void RealClients::judge(const checkers::RunState& run, checkers::Verdict& verdic
     add_activity(verdict);
     evidence_->judge(run, verdict);
     rejected().add_to(verdict);
+    for (checkers::PropertyVerdict& each : verdict.properties) {
+        if (each.responsible && each.responsible->party != checkers::Party::kCluster)
+            each.responsible->library = recorder_->processes().library_of(each.responsible->client);
+    }
 }
 
 void RealClients::add_activity(checkers::Verdict& verdict) const {

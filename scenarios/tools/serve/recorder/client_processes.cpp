@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <cctype>
 
 namespace assize::scenarios::serve {
@@ -39,7 +40,44 @@ std::string short_client_name(const std::string& name, int number) {
            name.substr(name.size() - kClientNameEndBytes);
 }
 
+/// Returns the library whose default client id is `id`, or an empty string. Some libraries put
+/// their version into that id.
+std::string library_by_id(const std::string& id) {
+    const std::string version = id.substr(id.rfind('-') + 1);
+    const bool has_version = version.find('.') != version.npos &&
+                             version.find_first_not_of("0123456789.") == version.npos;
+    for (const std::string name : {"aiokafka", "kafka-python", "kafkajs", "rdkafka", "sarama"}) {
+        if (id == name || id.starts_with(name + "-"))
+            return has_version ? name + " " + version : name;
+    }
+    return "";
+}
+
 }  // namespace
+
+void ClientProcesses::on_software(std::string_view client_id,
+                                  const model::wire::ApiVersionsRequest& request) {
+    constexpr std::size_t kBytesMax = 100;
+    // The library franz-go sends the name of its package.
+    const std::string& name = request.client_software_name;
+    const std::string library =
+        (name == "kgo" ? "franz-go" : name) + " " + request.client_software_version;
+    const auto is_printable = [](char c) { return c >= ' ' && c <= '~'; };
+    if (name.empty() || library.size() > kBytesMax || !std::ranges::all_of(library, is_printable))
+        return;
+    // Two names are enough to know that the library is ambiguous.
+    if (auto& all = client(client_id).libraries; all.size() < 2) all.insert(library);
+}
+
+std::string ClientProcesses::library_of(const std::string& process) const {
+    std::set<std::string> all;
+    for (const auto& [name, each] : clients_) {
+        if (!process.empty() && name != process.substr(0, process.find('.'))) continue;
+        all.insert(each.libraries.begin(), each.libraries.end());
+        if (each.libraries.empty()) all.insert(library_by_id(each.id));
+    }
+    return all.size() == 1 ? *all.begin() : "";
+}
 
 sim::Incarnation ClientProcesses::add_producer(std::string_view client_id) {
     Client& known = client(client_id);

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "model/wire/messages/api_versions.h"
 #include "sim/host.h"
 #include "sim/process.h"
 #include "sim/sync/condition.h"
@@ -38,6 +39,12 @@ public:
     /// Returns a map from process name to client id, for the ids that differ from their names.
     std::map<std::string, std::string> changed_ids() const;
 
+    /// Records the library that a client names in its ApiVersions request (KIP-511).
+    void on_software(std::string_view client_id, const model::wire::ApiVersionsRequest& request);
+    /// Returns the library of the simulated process with this name, or of all clients if the name
+    /// is empty. Returns an empty string if the library is unknown, or if there are several.
+    std::string library_of(const std::string& process) const;
+
     /// Returns true if no more producers may be added.
     bool is_full() const;
     /// Ends all simulated processes that represent real clients, without a crash.
@@ -50,6 +57,7 @@ private:
         std::vector<sim::Incarnation> incarnations = {};
         std::size_t producers = 0;
         std::size_t consumers = 0;
+        std::set<std::string> libraries = {};
     };
     Client& client(std::string_view client_id);
     sim::Incarnation nth(Client& client, std::size_t index);

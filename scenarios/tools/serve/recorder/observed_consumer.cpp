@@ -34,9 +34,13 @@ std::vector<FetchedRange> ObservedConsumer::on_fetched(model::BrokerId broker,
         const std::string name = topics_.of(topic.topic, topic.topic_id);
         if (!is_checked_topic(name)) continue;
         for (const auto& each : topic.partitions) {
-            if (is_error(each.error_code) || !each.records || each.records->empty()) continue;
             const auto from = asked.find({name, each.partition_index});
             if (from == asked.end()) continue;
+            if (is_retriable(each.error_code)) {
+                const std::int64_t at = from->second.value();
+                ranges.push_back({to_string(from->first), at, at, setup_.reads_committed, true});
+            }
+            if (is_error(each.error_code) || !each.records || each.records->empty()) continue;
             deliver(from->first, from->second, each);
             add_range(from, next_.at(from->first));
         }

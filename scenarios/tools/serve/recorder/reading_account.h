@@ -23,6 +23,7 @@ struct FetchedRange {
     std::int64_t from;
     std::int64_t to;
     bool reads_committed;
+    bool has_failed = false;  // True if the response has a retriable error for the partition.
 };
 
 /// Tracks the offsets that real clients have fetched and the offsets that their groups have

@@ -5,7 +5,10 @@
 #include "model/facts/controller.h"
 #include "model/metadata/topic_name.h"
 #include "model/wire/message.h"
+#include "model/wire/messages/api_versions.h"
 #include "model/wire/messages/end_txn.h"
+#include "model/wire/messages/list_offsets.h"
+#include "model/wire/messages/metadata.h"
 #include "scenarios/target/external_clients.h"
 #include "sim/simulation.h"
 
@@ -72,6 +75,10 @@ sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
     exchange.header = *header;
     exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket}, *header,
                                          reader, simulation_.now());
+    if (header->api_key == ApiKey::kApiVersions) {
+        if (const auto hello = wire::decode<wire::ApiVersionsRequest>(reader, header->api_version))
+            processes_.on_software(header->client_id.value_or(""), *hello);
+    }
     if (header->api_key == ApiKey::kFetch) on_fetch(exchange, reader);
     if (header->api_key == ApiKey::kEndTxn) on_end_txn(exchange, reader);
     if (header->api_key != ApiKey::kProduce) return exchange;
@@ -210,6 +217,7 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
     const auto header = decode_response_header(reader, asked.api_key, asked.api_version);
     if (!header || header->correlation_id != asked.correlation_id) return on_lost(exchange);
     activity_.on_response(exchange.note, asked, reader, simulation_.now());
+    on_lookup(exchange, reader);
 
     if (exchange.consumer) {
         const auto response = wire::decode<wire::FetchResponse>(reader, asked.api_version);
@@ -217,6 +225,9 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
         const auto ranges =
             exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
         activity_.on_fetched(exchange.note, ranges, simulation_.now());
+        for (const FetchedRange& each : ranges) {
+            if (each.has_failed) note(Told::kFetchFailed, exchange, each.partition, each.from);
+        }
     } else if (exchange.transactions) {
         const auto response = wire::decode<wire::EndTxnResponse>(reader, asked.api_version);
         if (!response || is_error(response->error_code)) return;
@@ -226,6 +237,34 @@ void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
         if (!response) return on_lost(exchange);
         on_produced(exchange, *response);
     }
+}
+
+/// Notes the leaders in a Metadata response, and the offsets in a ListOffsets response.
+void Recorder::on_lookup(const Exchange& exchange, wire::Reader body) {
+    const auto note_all = [&](const auto& response, Told kind, auto value) {
+        if (!response) return;
+        for (const auto& topic : response->topics) {
+            const std::string name = std::optional<std::string>(topic.name).value_or("");
+            for (const auto& each : topic.partitions)
+                note(kind, exchange, name + "-" + std::to_string(each.partition_index),
+                     each.*value);
+        }
+    };
+    const std::int16_t version = exchange.header->api_version;
+    if (exchange.header->api_key == wire::ApiKey::kMetadata) {
+        note_all(wire::decode<wire::MetadataResponse>(body, version), Told::kLeader,
+                 &wire::MetadataResponse::Topic::Partition::leader_id);
+    } else if (exchange.header->api_key == wire::ApiKey::kListOffsets) {
+        note_all(wire::decode<wire::ListOffsetsResponse>(body, version), Told::kOffset,
+                 &wire::ListOffsetsResponse::Topic::Partition::offset);
+    }
+}
+
+void Recorder::note(Told kind, const Exchange& exchange, std::string partition,
+                    std::int64_t value) {
+    if (!protocol_) return;
+    protocol_->on_told(kind, exchange.client.process().name(), std::move(partition),
+                       {value, {simulation_.now(), sim::EventId(trace_.size())}});
 }
 
 void Recorder::on_produced(const Exchange& exchange, const wire::ProduceResponse& response) {

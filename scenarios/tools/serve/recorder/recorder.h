@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/app/protocol_history.h"
 #include "model/wire/frame.h"
 #include "model/wire/messages/produce.h"
 #include "scenarios/plan/gateway_facts.h"
@@ -65,6 +66,9 @@ public:
     using BatchObserver =
         std::function<void(const ObservedBatch&, const model::wire::RecordBatchView&)>;
     void on_batch(BatchObserver observer) { on_batch_ = std::move(observer); }
+    /// Passes the values in responses that client.protocol needs to `protocol`.
+    /// Requires: `protocol` outlives the simulation.
+    void inform(checkers::app::ProtocolHistory& protocol) { protocol_ = &protocol; }
     /// Called if the connection ends before the response arrives.
     void on_lost(const Exchange& exchange);
     /// Called at the end of the session, after all connections have ended.
@@ -91,6 +95,9 @@ private:
     void on_produced(const Exchange& exchange, const model::wire::ProduceResponse& response);
     void on_fetch(Exchange& exchange, model::wire::Reader& body);
     void on_end_txn(Exchange& exchange, model::wire::Reader& body);
+    void on_lookup(const Exchange& exchange, model::wire::Reader body);
+    using Told = checkers::app::ProtocolHistory::Told;
+    void note(Told kind, const Exchange& exchange, std::string partition, std::int64_t value);
 
     sim::Trace& trace_;
     checkers::RunConfig& setup_;
@@ -102,6 +109,7 @@ private:
     std::int64_t records_ = 0;  // The total number of records in all Produce requests.
     RecordNames names_;
     BatchObserver on_batch_;
+    checkers::app::ProtocolHistory* protocol_ = nullptr;
     std::deque<ObservedProducer> producers_;
     std::deque<ObservedConsumer> consumers_;
     /// The key has three parts: the producer id, a name, and acks. The name is used only for

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/app/moment.h"
+#include "checkers/app/protocol_history.h"
 #include "checkers/core/event_of.h"
 #include "checkers/state/clients/names.h"
 #include "model/facts.h"
@@ -70,6 +71,9 @@ public:
     bool was_stopped_idle() const { return was_stopped_idle_; }
     /// Returns true if Assize stopped the application after it had reached the end of its input.
     bool has_passed_all() const { return has_passed_all_; }
+
+    /// This part receives its events and the responses to clients directly.
+    ProtocolHistory protocol;
 
 private:
     void on_identified(const model::RecordIdentified& fact);

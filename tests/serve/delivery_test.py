@@ -100,7 +100,8 @@ class Delivery(ServeTest):
         orders = "send orders k a", "send orders other b", "send orders k c"
         for order, outputs, code, status in [
                 ("partition", "abc", 0, "held"), ("partition", "bac", 1, "violated"),
-                ("key", "bac", 0, "held"), ("key", "cab", 1, "violated"), ("", "cab", 0, "vacuous")]:
+                ("key", "bac", 0, "held"), ("key", "cab", 1, "violated"),
+                ("", "cab", 0, "vacuous")]:
             tables = pipeline("value", "value") + (f'order = "{order}"\n' if order else "")
             verdict = self.judge(tables, code, *orders, *(f"send invoices - {x}" for x in outputs))
             self.assertEqual(status_of(verdict, "app.order"), [status], (order, outputs))
@@ -132,7 +133,8 @@ class Delivery(ServeTest):
     def test_records_below_the_start_offset_count_as_delivered(self):
         tables = FEED + pipeline("key", "key") + "[app.offsets]\nbilling = { orders-0 = 1 }\n"
         verdict = self.judge(tables, 0, "resume 1", BOTH_INVOICES[1])
-        self.assertEqual((verdict["deliveries"][0]["once"], verdict["clients"]["warnings"]), (2, []))
+        self.assertEqual(verdict["deliveries"][0]["once"], 2)
+        self.assertEqual(verdict["clients"]["warnings"], [])
         self.judge(tables, 1, "consume 2", *BOTH_INVOICES)
         self.assertIn("went back behind the offset in app.offsets", self.words)
         ended = assize("serve", self.scenario(tables.replace("0 = 1", "0 = 3")), "--port", 0,

@@ -63,7 +63,8 @@ class Progress(ServeTest):
                    (0, "app.progress", "", *steps, "join 0", "commit"))
 
     def test_records_before_a_consumer_at_the_end_are_skipped_and_it_is_not_stuck(self):
-        self.check((1, "app.at-least-once", "never processed orders-0@0", "join 0", "skip", "report 1"))
+        steps = "join 0", "skip", "report 1"
+        self.check((1, "app.at-least-once", "never processed orders-0@0", *steps))
 
     def test_an_application_that_stores_its_offsets_elsewhere_catches_up(self):
         self.check((0, "app.progress", "", *WORK))

@@ -2,7 +2,7 @@
 waits to be stopped. The cluster must have one broker.
 
     join [PARTITION...]   joins with a subscription to "orders", and assigns itself these partitions
-    read                  fetches orders-0 from its start until it has two records with the value "last"
+    read                  fetches orders-0 until it has two records with the value "last"
     skip                  fetches orders-0 at offset 2
     report [OFFSET...]    reports these records as processed, or the first two
     commit [OFFSET]       commits that offset, or 2

@@ -46,6 +46,14 @@ bool is_read_by(const monitor::GroupStatus& group, const std::string& topic) {
            });
 }
 
+bool is_in_rebalance(const monitor::GroupStatus& group) {
+    return group.state != "Stable" && group.state != "Empty";
+}
+
+bool is_copy_starting(const AppCopy& copy) {
+    return !copy.is_finished && (!copy.runs() || !copy.life.has_sent || copy.life.is_signalled);
+}
+
 bool is_fed(const Plan& plan, const std::string& topic) {
     return std::ranges::any_of(plan.producers, [&](const ProducerPlan& each) {
         return (each.rule && each.rule->topic == topic) ||
@@ -187,13 +195,9 @@ std::optional<Input> AppWatch::look() {
     if (cluster.is_whole || faults.has_active_fault()) may_recover_from_ = now;
     if (now - may_recover_from_ > plan.phases.healing.within)
         return Application::input_of({kInterrupted, false});
-    const bool is_starting = std::ranges::any_of(copies, [](const AppCopy& each) {
-        return !each.is_finished && (!each.runs() || !each.life.has_sent || each.life.is_signalled);
-    });
+    const bool is_starting = std::ranges::any_of(copies, is_copy_starting);
     const bool is_unsettled = !cluster.is_whole || faults.has_active_fault() || is_starting;
-    const bool is_rebalancing = std::ranges::any_of(status.groups, [](const auto& each) {
-        return each.state != "Stable" && each.state != "Empty";
-    });
+    const bool is_rebalancing = std::ranges::any_of(status.groups, is_in_rebalance);
     note_outputs(std::exchange(faults_begun_, faults.begun()) != faults.begun() || is_unsettled ||
                  !position.has_input || is_rebalancing);
     const bool has_work = !has_all_input || !position.has_fetched || !status.transactions.empty();

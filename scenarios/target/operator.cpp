@@ -44,7 +44,7 @@ void Operator::commit_start_offsets() {
     for (const auto& of_group : world_.plan().app->offsets) {
         for (const auto& start : of_group.second) {
             begin([&of_group, &start](sim::Fiber& fiber, model::client::Admin& admin) {
-                const model::TopicPartition partition = *parse_partition(start.first);
+                const model::TopicPartition partition = *format::parse_partition(start.first);
                 const model::Offset offset(start.second);
                 for (;; fiber.sleep(50_ms)) {
                     const auto end = admin.end_offset(fiber, partition);

@@ -242,6 +242,13 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     if (session->summary) {
         for (const FaultPlan& each : effective_plan(*session).faults)
             ++result().sessions->fired[kind_in_words(each.action)];
+        const checkers::Verdict& verdict = session->summary->verdict;
+        const auto* sent = verdict.find(checkers::Property::kOrderProducer);
+        const auto* stated = verdict.find(checkers::Property::kAppOrder);
+        if (sent && sent->has_violation() && stated && stated->promise == checkers::Promise::kNone)
+            result().sessions->notes.insert(
+                "A producer reordered its records. If the application needs their order, add "
+                "order = \"partition\" to its [[app.delivery]]");
     }
     const Outcome outcome = outcome_of(*session, hunt_.of_run);
     if (session->job < replays_) {

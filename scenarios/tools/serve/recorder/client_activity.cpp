@@ -99,7 +99,7 @@ bool is_final_error(wire::ErrorCode error) {
 /// correct client may wait minutes for it.
 bool only_stops_nodes(const model::FaultBegan& fault) {
     for (const std::string_view name : model::config::Words(fault.targets)) {
-        if (!parse_node_name(name) && !parse_zookeeper_name(name)) return false;
+        if (!format::parse_node_name(name) && !format::parse_zookeeper_name(name)) return false;
     }
     return fault.area == model::FaultArea::kDeath;
 }

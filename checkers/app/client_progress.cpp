@@ -177,6 +177,8 @@ PropertyVerdict ClientProgress::verdict(Promise promise) const {
     if (!cases.empty()) describe(cases.front(), verdict);
     if (!stuck_.empty() || lacks_) {
         verdict.status = Status::kViolated;
+        if (cases.empty()) verdict.responsible = UnfinishedWork().responsible;
+        if (cases.empty() && !clients_.empty()) verdict.responsible->client = *clients_.begin();
         std::set<std::string> names;
         for (const Waiting& each : stuck_) names.insert(each.work.origin.client);
         verdict.cases = std::max<std::int64_t>(1, std::ssize(names));

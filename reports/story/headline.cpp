@@ -213,13 +213,15 @@ std::string in_words(const ImpactTotal& impact) {
 std::string in_words(const checkers::Responsibility& responsible) {
     using enum checkers::Party;
     const std::string library = responsible.library.empty() ? "" : " " + responsible.library;
-    return fmt::format("{}, because {}.",
-                       responsible.party == kCluster       ? "The cluster is responsible"
-                       : responsible.party == kApplication ? "The application is responsible"
-                       : responsible.party == kLibrary
-                           ? "The client library" + library + " is responsible"
-                           : "Assize cannot tell who is responsible",
-                       responsible.evidence);
+    return fmt::format(
+        "{}, because {}.{}",
+        responsible.party == kCluster       ? "The cluster is responsible"
+        : responsible.party == kApplication ? "The application is responsible"
+        : responsible.party == kLibrary     ? "The client library" + library + " is responsible"
+                                            : "Assize cannot tell who is responsible",
+        responsible.evidence,
+        responsible.party == kUnknown && !library.empty() ? " The client library is" + library + "."
+                                                          : "");
 }
 
 std::string in_words(const checkers::LimitVerdict& verdict) {

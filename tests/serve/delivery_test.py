@@ -114,8 +114,8 @@ class Delivery(ServeTest):
         tables = '[app]\nidentity = { orders = "key" }\n' + promise
         steps = *TWO_ORDERS, "report accepted 2|accepted 1|"
         for sending, code in ("", 0), ("sending 1|sending 2|", 0), ("sending 2|sending 1|", 1):
-            self.judge(tables + 'to = "orders"', code, f"report {sending}", *steps)
-        self.assertIn('ecord "1" overtook record "2"', self.words)
+            verdict = self.judge(tables + 'to = "orders"', code, f"report {sending}", *steps)
+        self.assertIn('"1" overtook record "2"', property_of(verdict, "app.order")["summary"])
         for offsets, code in ("0101", 0), ("101", 1):
             self.judge(promise + 'from = "orders"\ngroup = "billing"', code, *TWO_ORDERS,
                        "consume 2", *(f"report processed billing orders 0 {x}|" for x in offsets))

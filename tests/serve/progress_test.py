@@ -26,7 +26,7 @@ value = "last"
 every = "1ms"
 records = 2
 [app]
-timeout = "4s"
+timeout = "6s"
 [[app.delivery]]
 from = "orders"
 group = "g"
@@ -72,11 +72,12 @@ class Progress(ServeTest):
     def test_a_stall_counts_while_the_brokers_that_it_needs_are_available(self):
         program = OWN_CLIENT + "write(); print('written', flush=True); signal.pause()"
         for min_isr, is_stuck in (2, True), (3, False):
-            scenario = self.scenario('[app]\ntimeout = "2s"\n[phases]\nfaults = "1h"\n[[fault]]\n'
+            scenario = self.scenario('[app]\ntimeout = "2s"\n[[fault]]\n'
                                      'when = { response = "Produce" }\ncrash = "broker-3"\n'
                                      'for = "80s"')
-            server = self.serve(scenario, "--set", f"cluster.config.min.insync.replicas={min_isr}",
-                                "--speed", 10, "--", sys.executable, "-c", program)
+            scenario.write_text(scenario.read_text().replace('replicas" = 2',
+                                                             f'replicas" = {min_isr}'))
+            server = self.serve(scenario, "--speed", 10, "--", sys.executable, "-c", program)
             self.assertEqual(property_of(server.verdict(1), "app.progress")["status"], "violated")
             self.assertEqual(server.said.index("no progress") < server.said.index("Fault ended"),
                              is_stuck)

@@ -234,8 +234,10 @@ void max_in_flight(Situation& run) {
     if (!is_violated(run, Property::kOrderProducer)) return;
     for (const ProducerSetup& producer : run.setup.producers) {
         // Skip producers with acks=0. Their requests are complete as soon as they are sent, so
-        // max.in.flight.requests.per.connection has no effect.
-        if (!producer.enable_idempotence && producer.max_in_flight != 1 && producer.acks != 0)
+        // max.in.flight.requests.per.connection has no effect. Also skip real producers, because
+        // their requests do not show the setting.
+        if (!producer.enable_idempotence && producer.max_in_flight != 1 && producer.acks != 0 &&
+            !producer.is_real)
             run.propose(producer.name, producer.max_in_flight, "1");
     }
 }

@@ -36,7 +36,7 @@ def join(*partitions):
     protocols = text(b"consumer") + struct.pack(">i", 1) + text(b"own") + sized(TOPICS + bytes(4))
     while True:
         client.ask(request(10, 0, GROUP))
-        joined = client.ask(request(11, 0, GROUP + struct.pack(">i", 30_000) +
+        joined = client.ask(request(11, 0, GROUP + struct.pack(">i", 20_000) +
                                     (member or text(b"")) + protocols))
         if joined[:2] == bytes(2):
             break

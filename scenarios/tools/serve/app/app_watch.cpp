@@ -225,7 +225,8 @@ std::optional<Input> AppWatch::look() {
         return std::nullopt;
     if ((!is_done || is_awaited) && progress.longest_wait(now) >= source_.patience())
         return Application::input_of({kNoProgress, false});
-    if (progress.stalled_for(now) < source_.patience()) return std::nullopt;
+    // A member can lose its place long after the last progress, and then gets its own timeout.
+    if (progress.stalled_for(now) < source_.patience() * (is_awaited ? 2 : 1)) return std::nullopt;
     // Do not wait for a stopped broker to return. Its return would hide that the application needed
     // it.
     const bool may_hide =
@@ -235,7 +236,7 @@ std::optional<Input> AppWatch::look() {
         return Application::input_of({kNoProgress, false});
     // The work may be incomplete here. For example, a crashed application instance may have left a
     // transaction open, which only the transaction timeout ends.
-    const bool is_complete = is_done && !has_work;
+    const bool is_complete = (is_done || needs_no_commit) && !has_work && !may_repeat;
     return Application::input_of({is_complete && !is_awaited ? kCaughtUp : kIdle, is_complete});
 }
 

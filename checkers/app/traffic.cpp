@@ -6,6 +6,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/app/client_protocol.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 
@@ -39,6 +40,15 @@ std::vector<std::string> by_first_use(std::vector<std::pair<sim::EventId, std::s
 
 }  // namespace
 
+std::vector<std::string> Delivery::topics() const {
+    std::vector<std::string> all;
+    for (std::size_t begin = 0, end = 0; end != to.npos; begin = end + kOr.size()) {
+        end = to.find(kOr, begin);
+        all.push_back(to.substr(begin, end - begin));
+    }
+    return all;
+}
+
 Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
                  const RunState& run_state)
     : setup(app_setup),
@@ -52,12 +62,13 @@ Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
             !span.deliveries.empty())
             spans_[span.partition].push_back(&span);
     }
+    breaches = breaches_in(*this);
 }
 
 // --- Inputs and outputs.
 
 std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
-    if (!delivery.from.empty()) return records_of(delivery.from, delivery);
+    if (!delivery.from.empty()) return by_identity(records_of({delivery.from}, delivery));
     std::vector<Item> items;
     for (const AppHistory::Accepted& each : history.accepted())
         items.push_back({each.identity, Presence::kPresent, each.line.event});
@@ -65,10 +76,10 @@ std::vector<Item> Traffic::inputs_of(const Delivery& delivery) const {
 }
 
 std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
-    if (!delivery.to.empty()) return records_of(delivery.to, delivery);
+    std::vector<Item> items = assumed_outputs(delivery);
+    for (const Item& each : records_of(delivery.topics(), delivery)) items.push_back(each);
     const auto lines = history.processed().find({delivery.group, delivery.from});
-    if (lines == history.processed().end()) return {};
-    std::vector<Item> items;
+    if (lines == history.processed().end()) return by_identity(std::move(items));
     for (const AppHistory::Processed& each : lines->second) {
         const std::uint32_t partition =
             book.find_partition(fmt::format("{}-{}", delivery.from, each.partition));
@@ -81,14 +92,37 @@ std::vector<Item> Traffic::outputs_of(const Delivery& delivery) const {
     return by_identity(std::move(items));
 }
 
-std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& delivery) const {
+/// Returns an output for each input below the offset at which its group started. The scenario says
+/// that such an input has been delivered already, so another output is a repetition.
+std::vector<Item> Traffic::assumed_outputs(const Delivery& delivery) const {
+    std::vector<Item> items;
+    if (setup.start_offsets.empty()) return items;
+    for (const Item& input : records_of({delivery.from}, delivery)) {
+        const auto is_past = [&](const auto& group) {
+            const auto start = group.second.find(book.partition_name(input.partition));
+            return (delivery.group.empty() || delivery.group == group.first) &&
+                   start != group.second.end() && input.offset < start->second;
+        };
+        if (input.presence <= Presence::kUnknown &&
+            std::ranges::any_of(setup.start_offsets, is_past))
+            items.push_back({.identity = input.identity,
+                             .presence = Presence::kPresent,
+                             .event = input.event,
+                             .is_assumed = true});
+    }
+    return items;
+}
+
+std::vector<Item> Traffic::records_of(const std::vector<std::string>& topics,
+                                      const Delivery& delivery) const {
     const state::Sends& sends = book.sends();
     std::vector<Item> items;
     for (std::uint32_t producer = 0; producer < sends.producers(); ++producer) {
         for (state::SendRef ref{producer, 0}; ref.number < sends.of(producer).size();
              ++ref.number) {
             const state::Send send = sends.at(ref);
-            if (!send.invoked_at_all() || book.word(send.topic) != topic) continue;
+            if (!send.invoked_at_all() || !std::ranges::count(topics, book.word(send.topic)))
+                continue;
             const std::uint32_t identity =
                 history.identity_of(sends.producer_name(producer), ref.number);
             const bool is_identified = delivery.group.empty() && identity != state::kNoNumber;
@@ -109,7 +143,7 @@ std::vector<Item> Traffic::records_of(const std::string& topic, const Delivery& 
             if (item.presence == Presence::kUnwritten) items.push_back(item);
         }
     }
-    return by_identity(std::move(items));
+    return items;
 }
 
 Presence Traffic::presence_of(const state::RecordLocation& location) const {
@@ -172,6 +206,25 @@ bool Traffic::is_committed(const Item& input, const std::vector<std::uint32_t>& 
                last->removed == state::kNoEvent;
     };
     return !groups.empty() && std::ranges::all_of(groups, has_passed);
+}
+
+sim::EventId Traffic::first_commit_past(const Item& input,
+                                        const std::vector<std::uint32_t>& groups) const {
+    if (groups.empty() || input.partition == state::kNoNumber) return state::kNoEvent;
+    for (const auto& each : book.commits().find(groups.front(), input.partition).written) {
+        if (each.offset > input.offset && each.written > input.event) return each.written;
+    }
+    return state::kNoEvent;
+}
+
+const Breach* Traffic::breach_of(const Item& output) const {
+    if (!output.send.known()) return nullptr;
+    const state::Send send = book.sends().at(output.send);
+    const auto found = std::ranges::find_if(breaches, [&](const Breach& each) {
+        return (each.batch != state::kNoNumber && each.batch == send.batch) ||
+               (each.transaction != state::kNoNumber && each.transaction == send.transaction);
+    });
+    return found == breaches.end() ? nullptr : &*found;
 }
 
 // --- Names.
@@ -242,6 +295,7 @@ std::optional<Delivery> Traffic::apparent_pipeline() const {
 }
 
 std::string Traffic::name_of(const Item& item) const {
+    if (item.is_assumed) return "an offset from before the start";
     if (item.partition != state::kNoNumber)
         return fmt::format("{}@{}", book.partition_name(item.partition), item.offset);
     return item.send.known() ? book.name_of(item.send) : "a partition that never existed";

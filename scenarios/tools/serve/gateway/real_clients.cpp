@@ -64,12 +64,17 @@ void RealClients::open(World& world, checkers::RunConfig& setup) {
     recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
     evidence_ = std::make_unique<AppEvidence>(world.plan(), setup, process);
     recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
+    recorder_->inform(evidence_->protocol());
     gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
     world.simulation().trace().subscribe(*this);
+    if (!world.plan().app) return;
+    for (const auto& each : world.plan().app->offsets)
+        recorder_->activity().add_group(each.first, began_);
 }
 
 void RealClients::begin(FaultDriver& faults) {
     faults_ = &faults;
+    began_ = world_->simulation().now();
     gateway_->on_command([this](const Input& command) { obey(command); });
     if (world_->plan().app)
         application_ = std::make_unique<Application>(*world_, faults, *gateway_);
@@ -78,6 +83,8 @@ void RealClients::begin(FaultDriver& faults) {
 }
 
 void RealClients::run_until(sim::Instant limit) {
+    // No real client exists before begin(), so the simulation need not wait for real time.
+    if (!faults_) return world_->cluster().run_until(limit);
     // First run the events that the runner has scheduled for this instant, because inputs must come
     // after them.
     world_->simulation().run_for(sim::Duration::zero());
@@ -239,6 +246,10 @@ void RealClients::judge(const checkers::RunState& run, checkers::Verdict& verdic
     add_activity(verdict);
     evidence_->judge(run, verdict);
     rejected().add_to(verdict);
+    for (checkers::PropertyVerdict& each : verdict.properties) {
+        if (each.responsible && each.responsible->party != checkers::Party::kCluster)
+            each.responsible->library = recorder_->processes().library_of(each.responsible->client);
+    }
 }
 
 void RealClients::add_activity(checkers::Verdict& verdict) const {

@@ -15,3 +15,13 @@ endforeach()
 # The programs mostly wait for Kafka's default timeouts.
 assize_script_test(peers_reproductions SCRIPT reproductions_test.py LABEL peers)
 set_tests_properties(peers_reproductions PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 1800)
+
+# Each example program runs once without faults and once with faults.
+set(hunts "${CMAKE_CURRENT_BINARY_DIR}/client-libraries")
+assize_script_test(peers_client_libraries SCRIPT client_libraries.py LABEL peers ARGUMENTS
+                   $<TARGET_FILE:assize> --out "${hunts}" --page "${hunts}/page"
+                   -- --runs 2 --seed 1 --budget 3m --no-shrink)
+assize_script_test(peers_kafkajs SCRIPT kafkajs_test.py LABEL peers)
+set_tests_properties(peers_client_libraries peers_kafkajs
+                     PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)
+assize_script_test(client_libraries_page SCRIPT client_libraries_test.py LABEL house)

@@ -57,7 +57,8 @@ class Hunt:
 
 
 def matches(finding: dict, kind: dict) -> bool:
-    symptom = f"{kind['property']}: {kind['summary']}; {kind['observed']}"
+    evidence = kind.get("responsible", {}).get("evidence", "")
+    symptom = f"{kind['property']}: {kind['summary']}; {kind['observed']}; {evidence}"
     return bool(re.search(finding["symptom"], symptom)
                 and re.search(finding["trigger"], "\n".join(kind.get("fault_lines", []))))
 
@@ -160,7 +161,8 @@ def page(hunts: list[Hunt], options: list[str]) -> str:
     for hunt, finding in findings:
         parts += [f"### {finding['id']}", paragraph(f"**{hunt.name}:** {finding['effect']}"),
                   paragraph(finding["cause"]), paragraph(finding["on_real_kafka"]),
-                  f"With this plan, `{hunt.program}` shows the bug:", plan(finding["plan"])]
+                  f"With this plan, `{hunt.program}` shows the bug in some sessions:",
+                  plan(finding["plan"])]
         if kinds := hunt.failures(finding):
             parts += ["The hunt above found the bug too.", *example(kinds[0])]
         else:

@@ -49,6 +49,12 @@ class Page(unittest.TestCase):
         self.assertIn('{ shut_down = "leader(orders-1)" }', page)
         self.assertNotIn("not reviewed", page)
 
+    def test_the_evidence_tells_two_findings_with_the_same_loss_apart(self):
+        reused = {"evidence": "shop reused sequence number 13 of orders-2 for other records"}
+        status, page = self.hunt("kafkajs=2.2.4", 1, [SKIPPED | {"responsible": reused}])
+        self.assertEqual(status, 0)
+        self.assertIn("| [kafkajs-sequence-reused](#kafkajs-sequence-reused) |", page)
+
     def test_another_library_version_symptom_or_fault_is_not_reviewed(self):
         for library, change in (("sarama=2.2.4", {}), ("kafkajs=2.2.3", {}),
                                 ("kafkajs=2.2.4", {"property": "app.order"}),

@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "sim/containers.h"
 #include "sim/id.h"
 #include "sim/result.h"
 

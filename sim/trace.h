@@ -14,6 +14,7 @@
 #include <tuple>
 #include <vector>
 
+#include "sim/containers.h"
 #include "sim/fact.h"
 #include "sim/id.h"
 #include "sim/running_hash.h"

@@ -10,6 +10,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/containers.h"
 #include "sim/numbers.h"
 #include "sim/spelling.h"
 
@@ -83,12 +84,11 @@ public:
         return word(key, kWords, otherwise ? 1 : 0) == 1;
     }
     std::int64_t number(std::string_view key, std::int64_t least, std::int64_t otherwise) {
-        const auto found = given_.find(key);
-        if (found == given_.end()) return otherwise;
-        const std::int64_t number =
-            sim::parse_number<std::int64_t>(found->second.value).value_or(-1);
+        auto* found = sim::lookup(given_, key);
+        if (!found) return otherwise;
+        const std::int64_t number = sim::parse_number<std::int64_t>(found->value).value_or(-1);
         if (number >= least) return number;
-        refuse(found->second, key, fmt::format("a number from {} on", least));
+        refuse(*found, key, fmt::format("a number from {} on", least));
         return otherwise;
     }
 

@@ -166,8 +166,7 @@ void ViolationSubjects::on_event(const sim::Event& event) {
 }
 
 std::vector<SubjectRange> ViolationSubjects::at(sim::EventId event) const {
-    const auto found = subjects_.find(event);
-    return found == subjects_.end() ? std::vector<SubjectRange>() : found->second;
+    return sim::value_or(subjects_, event, std::vector<SubjectRange>());
 }
 
 Findings WhiteBoxProperty::finish(const RunState& run) {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checkers/state/packed_vector.h"
+#include "sim/containers.h"
 
 namespace assize::checkers::state {
 
@@ -79,8 +80,7 @@ private:
     std::size_t page_of(std::int64_t offset) const {
         if (last_page_ == kNoPage || last_number_ != offset >> kBits) {
             last_number_ = offset >> kBits;
-            const auto found = pages_.find(last_number_);
-            last_page_ = found == pages_.end() ? kNoPage : found->second;
+            last_page_ = sim::value_or(pages_, last_number_, kNoPage);
         }
         return last_page_;
     }

@@ -50,8 +50,7 @@ public:
             .find_credential =
                 [image](const std::string& user, security::Mechanism mechanism) {
                     const auto& users = *image().scram_users;
-                    const auto found = users.find({user, static_cast<std::int8_t>(mechanism)});
-                    return found == users.end() ? nullptr : &found->second;
+                    return sim::lookup(users, {user, static_cast<std::int8_t>(mechanism)});
                 },
             .error_response =
                 [this](const rpc::RequestContext& context, wire::ErrorCode error) {

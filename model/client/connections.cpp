@@ -50,8 +50,7 @@ void Connections::rebootstrap() {
 }
 
 std::shared_ptr<rpc::Client> Connections::to(BrokerId broker) const {
-    const auto found = brokers_.find(broker);
-    return found == brokers_.end() ? nullptr : found->second;
+    return sim::value_or(brokers_, broker, nullptr);
 }
 
 std::shared_ptr<rpc::Client> Connections::to_coordinator(BrokerId broker,

@@ -16,8 +16,7 @@ namespace {
 using Synonym = DescribedKey::Synonym;
 
 std::optional<std::string> text_of(const Settings& settings, std::string_view key) {
-    const auto found = settings.find(key);
-    return found == settings.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(settings, key);
 }
 
 std::optional<std::string> default_at(const BrokerSettings& broker, const KeyFacts* facts) {

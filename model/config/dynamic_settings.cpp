@@ -66,9 +66,8 @@ bool apply(Scope scope, Operation operation, const std::string& key, const std::
     }
     const KeyFacts* facts = find_key(scope, key);
     if (!facts || facts->type != KeyType::kList) return false;
-    const auto now = settings.find(key);
-    std::vector<std::string> parts =
-        parts_of(now == settings.end() ? facts->default_text.value_or("") : now->second);
+    const auto* now = sim::lookup(settings, key);
+    std::vector<std::string> parts = parts_of(!now ? facts->default_text.value_or("") : *now);
     for (std::string& each : parts_of(value)) {
         const auto found = std::ranges::find(parts, each);
         if (operation == Operation::kSubtract) {

@@ -34,9 +34,8 @@ void BrokerHeartbeats::end_controlled_shutdown(BrokerId broker) {
 }
 
 bool BrokerHeartbeats::has_valid_session(BrokerId broker, sim::MonotonicInstant now) const {
-    const auto found = brokers_.find(broker);
-    return found != brokers_.end() && found->second.last_contact &&
-           now <= *found->second.last_contact + session_timeout_;
+    const auto* found = sim::lookup(brokers_, broker);
+    return found && found->last_contact && now <= *found->last_contact + session_timeout_;
 }
 
 std::optional<BrokerId> BrokerHeartbeats::find_stale(const MetadataImage& image,
@@ -61,10 +60,9 @@ bool BrokerHeartbeats::is_known_to_all_active(const MetadataImage& image, Offset
 
 BrokerControlState BrokerHeartbeats::state_of(const BrokerRegistration& broker) const {
     if (broker.fenced) return BrokerControlState::kFenced;
-    const auto found = brokers_.find(broker.id);
-    return found != brokers_.end() && found->second.controlled_shutdown_offset
-               ? BrokerControlState::kControlledShutdown
-               : BrokerControlState::kUnfenced;
+    const auto* found = sim::lookup(brokers_, broker.id);
+    return found && found->controlled_shutdown_offset ? BrokerControlState::kControlledShutdown
+                                                      : BrokerControlState::kUnfenced;
 }
 
 BrokerControlState BrokerHeartbeats::next_state(const MetadataImage& image,

@@ -252,9 +252,8 @@ ControllerResult<wire::ControllerRegistrationResponse> register_controller(
     copy_endpoints_and_features(record, request);
     ControllerResult<wire::ControllerRegistrationResponse> result;
     result.response.error_message.reset();
-    const auto known = view.image.controllers->find(BrokerId(request.controller_id));
-    if (known == view.image.controllers->end() ||
-        known->second.incarnation_id != request.incarnation_id) {
+    const auto* known = sim::lookup(*view.image.controllers, BrokerId(request.controller_id));
+    if (!known || known->incarnation_id != request.incarnation_id) {
         result.records.push_back(record);
     }
     return result;

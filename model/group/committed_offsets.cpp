@@ -30,9 +30,7 @@ void CommittedOffsets::commit(const std::string& group, const TopicPartition& pa
 }
 
 const CommittedOffsets::Offsets& CommittedOffsets::of(const std::string& group) const {
-    static const Offsets kNone;
-    const auto found = groups_.find(group);
-    return found == groups_.end() ? kNone : found->second;
+    return sim::value_or_empty(groups_, group);
 }
 
 std::size_t CommittedOffsets::count() const {

@@ -72,8 +72,7 @@ GroupShard::Outcome<Response> GroupShard::modern_outcome(const std::string& grou
                                                          Outcome<Response> outcome,
                                                          MemberRemoval removal) {
     if (outcome.records.empty()) return outcome;
-    const auto known = modern_.groups().find(group);
-    auto before = known == modern_.groups().end() ? std::nullopt : std::optional(known->second);
+    auto before = sim::optional_at(modern_.groups(), group);
     // If a join converts the group, the member gets an epoch only if no rebalance is needed.
     auto assignment = ClassicGroups::Assignment::kStale;
     if constexpr (std::is_same_v<Response, wire::JoinGroupResponse>) {

@@ -94,8 +94,7 @@ VerificationGuard PendingVerifications::start(const TransactionStart& start, std
 }
 
 const PendingVerification* PendingVerifications::find(ProducerId producer) const {
-    const auto found = pending_.find(producer);
-    return found == pending_.end() ? nullptr : &found->second;
+    return sim::lookup(pending_, producer);
 }
 
 void PendingVerifications::remove_expired(std::int64_t now_ms, sim::Duration expiration) {

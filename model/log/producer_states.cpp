@@ -60,8 +60,7 @@ ProducerState read_entry(const std::byte* from) {
 }  // namespace
 
 const ProducerState* ProducerStates::find(ProducerId id) const {
-    const auto found = producers_.find(id);
-    return found == producers_.end() ? nullptr : &found->second;
+    return sim::lookup(producers_, id);
 }
 
 std::optional<CompletedTxn> ProducerStates::update(const wire::RecordBatchView& batch) {

@@ -78,8 +78,7 @@ Offset MetadataImage::end_offset() const {
 }
 
 const BrokerRegistration* MetadataImage::broker(BrokerId id) const {
-    const auto found = brokers->find(id);
-    return found == brokers->end() ? nullptr : &found->second;
+    return sim::lookup(*brokers, id);
 }
 
 bool MetadataImage::is_active(BrokerId id) const {
@@ -88,14 +87,11 @@ bool MetadataImage::is_active(BrokerId id) const {
 }
 
 std::int16_t MetadataImage::feature_level(std::string_view name) const {
-    const auto found = features->find(name);
-    return found == features->end() ? std::int16_t(0) : found->second;
+    return sim::value_or(*features, name, std::int16_t(0));
 }
 
 const config::Settings& MetadataImage::configs_of(const ConfigResource& resource) const {
-    static const config::Settings kNone;
-    const auto found = configs->find(resource);
-    return found == configs->end() ? kNone : found->second;
+    return sim::value_or_empty(*configs, resource);
 }
 
 namespace {

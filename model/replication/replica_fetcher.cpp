@@ -127,8 +127,7 @@ void ReplicaFetcher::fetch_once(sim::Fiber& fiber) {
 FollowerSession::Changes ReplicaFetcher::take_changes(sim::MonotonicInstant now) {
     FollowerSession::Changes changes;
     for (auto key = changed_.begin(); key != changed_.end();) {
-        const auto found = following_.find(*key);
-        Following* each = found == following_.end() ? nullptr : &found->second;
+        Following* each = sim::lookup(following_, *key);
         changes.emplace_back(*key, each ? ask_for(*each, now) : std::nullopt);
         // A delay ends, and a throttle begins or ends, without a change of the partition.
         const bool depends_on_time = each && (!each->fetch_offset || !each->is_caught_up);
@@ -172,9 +171,8 @@ wire::FetchRequest ReplicaFetcher::request_for(const FollowerSession::Changes& c
 // --- Responses.
 
 bool ReplicaFetcher::still_follows(const Asked& asked) const {
-    const auto found = following_.find(key_of(*asked.partition));
-    return found != following_.end() && found->second.partition == asked.partition &&
-           found->second.epoch == asked.epoch;
+    const auto* found = sim::lookup(following_, key_of(*asked.partition));
+    return found && found->partition == asked.partition && found->epoch == asked.epoch;
 }
 
 void ReplicaFetcher::take(sim::Fiber& fiber, const Asked& asked, ResponsePartition& answer) {

@@ -57,11 +57,9 @@ void ReplicaManager::shut_down() {
 
 ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
     std::string_view topic, std::int32_t partition) const {
-    const auto id = ids_by_name_.find(topic);
-    if (id != ids_by_name_.end()) {
-        const auto& partitions = topics_.at(id->second).partitions;
-        const auto found = partitions.find(partition);
-        if (found != partitions.end()) return found->second;
+    if (const auto* id = sim::lookup(ids_by_name_, topic)) {
+        const auto& partitions = topics_.at(*id).partitions;
+        if (const auto* found = sim::lookup(partitions, partition)) return *found;
     }
     if (has_zookeeper()) {
         // The replicas of a topic have different ids if its znode has lost the first one.
@@ -85,10 +83,8 @@ ReplicaManager::Result<std::shared_ptr<Partition>> ReplicaManager::find(
         if (!found || (*found)->topic_id() == topic_id) return found;
         return sim::Failure(ErrorCode::kInconsistentTopicId);
     }
-    const auto topic = topics_.find(topic_id);
-    if (topic != topics_.end()) {
-        const auto found = topic->second.partitions.find(partition);
-        if (found != topic->second.partitions.end()) return found->second;
+    if (const auto* topic = sim::lookup(topics_, topic_id)) {
+        if (const auto* found = sim::lookup(topic->partitions, partition)) return *found;
     }
     const metadata::TopicImage* known = image_.topics.find(topic_id);
     if (!known) return sim::Failure(ErrorCode::kUnknownTopicId);

@@ -157,9 +157,8 @@ void MarkerSender::on_response(const std::vector<Waiting>& sent,
     for (const Waiting& each : sent) {
         std::map<Result, std::set<TopicPartition>> partitions;
         for (const TopicPartition& partition : each.markers.partitions) {
-            const auto error = errors.find({each.markers.producer.id.value(), partition});
-            const Result result =
-                error == errors.end() ? Result::kRetriable : result_of(error->second);
+            auto* error = sim::lookup(errors, {each.markers.producer.id.value(), partition});
+            const Result result = error ? result_of(*error) : Result::kRetriable;
             partitions[result].insert(partition);
         }
         Waiting part = each;

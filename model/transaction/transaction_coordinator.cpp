@@ -48,8 +48,7 @@ TransactionCoordinator::TransactionCoordinator(const Options& options)
 
 TransactionVersion TransactionCoordinator::version() const {
     const metadata::FeatureLevels& levels = *options_.controllers.image().features;
-    const auto found = levels.find(metadata::kTransactionVersion);
-    return static_cast<TransactionVersion>(found == levels.end() ? 0 : found->second);
+    return static_cast<TransactionVersion>(sim::value_or(levels, metadata::kTransactionVersion, 0));
 }
 
 // --- The partitions of the topic.

@@ -23,13 +23,11 @@ bool may_go_on(const TransactionMetadata& metadata, ProducerIdentity producer) {
 }  // namespace
 
 TransactionShard::Transaction* TransactionShard::find(const std::string& id) {
-    const auto found = transactions_.find(id);
-    return found == transactions_.end() ? nullptr : &found->second;
+    return sim::lookup(transactions_, id);
 }
 
 const TransactionShard::Transaction* TransactionShard::find(const std::string& id) const {
-    const auto found = transactions_.find(id);
-    return found == transactions_.end() ? nullptr : &found->second;
+    return sim::lookup(transactions_, id);
 }
 
 void TransactionShard::on_written(const std::string& id, const Transition& transition,

@@ -38,13 +38,11 @@ DataTree::DataTree() {
 }
 
 const Znode* DataTree::find(std::string_view path) const {
-    const auto found = znodes_.find(path);
-    return found == znodes_.end() ? nullptr : &found->second;
+    return sim::lookup(znodes_, path);
 }
 
 PathSet DataTree::ephemerals_of(std::int64_t session) const {
-    const auto found = ephemerals_.find(session);
-    return found == ephemerals_.end() ? PathSet() : found->second;
+    return sim::value_or(ephemerals_, session, PathSet());
 }
 
 Reply DataTree::read(const Request& request) const {

@@ -34,8 +34,7 @@ auto sides_of(const Timeline& timeline, const Timeline::Band& band) {
         name.clear();
     }
     return [&timeline, sides](std::size_t lane) {
-        const auto found = sides.find(timeline.lanes[lane].process);
-        return found == sides.end() ? 0 : found->second;
+        return sim::value_or(sides, timeline.lanes[lane].process, 0);
     };
 }
 

@@ -15,8 +15,7 @@ bool is_plot_of_counts(std::string_view plot) {
 // Returns the entry for `name`, creating it if needed. Memory is allocated only for a new name.
 template <class Entry>
 Entry& entry_named(std::map<std::string, Entry, std::less<>>& entries, std::string_view name) {
-    const auto found = entries.find(name);
-    return found != entries.end() ? found->second : entries[std::string(name)];
+    return sim::entry_named(entries, name);
 }
 
 }  // namespace

@@ -48,8 +48,7 @@ std::string LaneNames::of(std::size_t index) const {
     if (is_broker(process)) return of_broker(index, process);
     if (!process.empty()) return std::string(process);
     const auto& hosts = sources_.describer.hosts();
-    const auto host = hosts.find(sources_.log.number(index, "host").value_or(-1));
-    return host == hosts.end() ? "" : host->second;
+    return sim::value_or(hosts, sources_.log.number(index, "host").value_or(-1), "");
 }
 
 std::string LaneNames::of_broker(std::size_t index, std::string_view broker) const {

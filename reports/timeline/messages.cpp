@@ -52,17 +52,16 @@ void Messages::learn_sent(std::size_t index) {
     const EventLog::Event& event = log_[index];
     if (!event.message || !event.process) return;
     const auto peer = log_.number(index, &model::MessageSent::peer);
-    const auto host = describer_.hosts().find(peer.value_or(-1));
+    auto* host = sim::lookup(describer_.hosts(), peer.value_or(-1));
     by_id_[*event.message] = messages_.size();
     sent_[event.process->value()].push_back(messages_.size());
-    messages_.push_back(
-        {.id = *event.message,
-         .sent = index,
-         .from = log_.process_of(index),
-         .to = host != describer_.hosts().end() ? std::string_view(host->second) : "",
-         .api = log_.text(index, &model::MessageSent::api).value_or("message"),
-         .is_request = log_.text(index, &model::MessageSent::side) == "request",
-         .error = log_.text(index, &model::MessageSent::error).value_or("")});
+    messages_.push_back({.id = *event.message,
+                         .sent = index,
+                         .from = log_.process_of(index),
+                         .to = host ? std::string_view(*host) : "",
+                         .api = log_.text(index, &model::MessageSent::api).value_or("message"),
+                         .is_request = log_.text(index, &model::MessageSent::side) == "request",
+                         .error = log_.text(index, &model::MessageSent::error).value_or("")});
 }
 
 void Messages::learn_received(std::size_t index) {
@@ -176,8 +175,7 @@ std::string_view Messages::leader_for(std::size_t index) const {
 
 const Message* Messages::cause_of(std::size_t index) const {
     const std::string_view kind = log_.kind_of(index);
-    if (const auto found = znode_messages_.find(index); found != znode_messages_.end())
-        return &found->second;
+    if (const auto* found = sim::lookup(znode_messages_, index)) return found;
     if (kind == model::MessageReceived::kName) {
         const Message* message = find(log_[index].message.value_or(0));
         return message && message->received == index ? message : nullptr;

@@ -27,9 +27,8 @@ void ShownTransactions::learn_spans() {
         const bool is_ours = period.party == TransactionHistory::Party::kProducer &&
                              sources_.focus.has_transaction(period.transactional_id);
         if (!is_ours) continue;
-        const auto before = last.find(period.transactional_id);
-        if (before != last.end()) {
-            auto& [which, told] = before->second;
+        if (auto* before = sim::lookup(last, period.transactional_id)) {
+            auto& [which, told] = *before;
             const bool goes_on =
                 told->name == period.name && told->transaction == period.transaction;
             if (goes_on) continue;

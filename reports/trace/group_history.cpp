@@ -103,9 +103,8 @@ void GroupHistory::on_death(std::size_t index) {
     const std::string_view process = log_.process_of(index);
     for (const auto& [group, coordinator] : coordinators_) {
         if (coordinator != process) continue;
-        const auto open = open_periods_.find(group);
-        const std::int64_t generation =
-            open == open_periods_.end() ? 0 : periods_[open->second].generation;
+        const auto* open = sim::lookup(open_periods_, group);
+        const std::int64_t generation = open ? periods_[*open].generation : 0;
         begin(group, index, Phase::kNoCoordinator, generation);
     }
     hold(process, index, {});
@@ -113,9 +112,8 @@ void GroupHistory::on_death(std::size_t index) {
 
 void GroupHistory::begin(std::string_view group, std::size_t index, Phase phase,
                          std::int64_t generation) {
-    const auto open = open_periods_.find(group);
-    if (open != open_periods_.end()) {
-        Period& last = periods_[open->second];
+    if (const auto* open = sim::lookup(open_periods_, group)) {
+        Period& last = periods_[*open];
         const bool goes_on =
             last.phase == phase && (phase == Phase::kRebalance || last.generation == generation);
         if (goes_on) return;

@@ -101,8 +101,7 @@ void TransactionHistory::on_death(std::string_view process, std::size_t index) {
 // --- Periods.
 
 TransactionHistory::Open* TransactionHistory::find(const Key& key) {
-    const auto found = open_.find(key);
-    return found == open_.end() ? nullptr : &found->second;
+    return sim::lookup(open_, key);
 }
 
 void TransactionHistory::begin(const Key& key, std::size_t index, std::int64_t transaction,

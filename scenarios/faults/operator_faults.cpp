@@ -47,8 +47,7 @@ Wishes as_made(const World& world, const fault::AlterTopic& alter) {
     for (const auto& [key, value] : alter.config) {
         std::optional<std::string>& wish = wishes[key];
         if (!topic) continue;
-        const auto made = topic->config.find(key);
-        if (made != topic->config.end()) wish = made->second;
+        if (const auto* made = sim::lookup(topic->config, key)) wish = *made;
     }
     return wishes;
 }

@@ -485,10 +485,9 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     // If errors in Kafka's settings have already been reported, stop to avoid repeating them.
     if (context.has_discounted_errors()) return;
     for (const model::NodeConfig& node : cluster.nodes) {
-        const auto own = node.settings.find("listeners");
-        if (own != node.settings.end() &&
-            scenario.security.protocol != SecurityProtocol::kPlaintext &&
-            own->second.find("CLIENTS://") == std::string::npos) {
+        auto* own = sim::lookup(node.settings, "listeners");
+        if (own && scenario.security.protocol != SecurityProtocol::kPlaintext &&
+            own->find("CLIENTS://") == std::string::npos) {
             context.refuse(location_of_key(node.name(), "listeners"),
                            "with security.protocol, expected the listeners BROKERS and CLIENTS");
         } else if (const auto config = model::config_of(cluster, node); !config) {

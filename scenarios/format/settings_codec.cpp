@@ -41,12 +41,11 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
         }
         // Check the length again, because an array has now been joined into one string.
         context.limit_text(each.value.location, *text);
-        const auto before = flat.locations.find(key);
+        const auto* before = sim::lookup(flat.locations, key);
         // A key can appear twice, once quoted ("a.b") and once as nested tables (a.b). In that case
         // a command-line option overrides the file, and a later option overrides an earlier one.
-        if (before != flat.locations.end() && before->second.option > each.location.option)
-            continue;
-        if (before != flat.locations.end() && before->second.option == each.location.option) {
+        if (before && before->option > each.location.option) continue;
+        if (before && before->option == each.location.option) {
             context.refuse(each.location, fmt::format("the key '{}' is listed twice", key));
             continue;
         }

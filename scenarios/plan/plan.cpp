@@ -44,8 +44,7 @@ std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline) {
                           .producer = pipeline.producer_config};
         worker.consumer["group.id"] = pipeline.group;
         worker.consumer["enable.auto.commit"] = "false";
-        const auto instance = worker.consumer.find("group.instance.id");
-        if (instance != worker.consumer.end()) instance->second += number;
+        if (auto* instance = sim::lookup(worker.consumer, "group.instance.id")) *instance += number;
         worker.producer["transactional.id"] = worker.transactional_id;
         workers.push_back(std::move(worker));
     }

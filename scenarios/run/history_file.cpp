@@ -242,8 +242,7 @@ void HistoryRecorder::on_fault(const sim::Event& event, std::string f, std::stri
 }
 
 std::uint32_t HistoryRecorder::index_of_key(std::string_view key) {
-    const auto found = indexes_of_keys_.find(key);
-    if (found != indexes_of_keys_.end()) return found->second;
+    if (auto* found = sim::lookup(indexes_of_keys_, key)) return *found;
     keys_.push_back(sim::json_quoted(key));
     return indexes_of_keys_[std::string(key)] = static_cast<std::uint32_t>(keys_.size() - 1);
 }
@@ -253,15 +252,13 @@ std::string_view HistoryRecorder::name_of(const sim::Event& event) const {
 }
 
 HistoryRecorder::Client& HistoryRecorder::client_of(const sim::Event& event) {
-    const auto found = clients_.find(name_of(event));
-    return found != clients_.end() ? found->second : clients_[std::string(name_of(event))];
+    return sim::entry_named(clients_, name_of(event));
 }
 
 HistoryRecorder::Reader& HistoryRecorder::reader_of(const sim::Event& event) {
     const Incarnation incarnation{name_of(event),
                                   event.emitter ? event.emitter->incarnation.value() : 0};
-    const auto found = readers_.find(incarnation);
-    if (found != readers_.end()) return found->second;
+    if (auto* found = sim::lookup(readers_, incarnation)) return *found;
     return readers_.emplace(incarnation, Reader{.process = next_process_++}).first->second;
 }
 

@@ -343,8 +343,7 @@ public:
             const auto found = std::ranges::find(keys, key, &config::DescribedKey::name);
             return found == keys.end() ? "" : found->value.value_or("");
         }
-        if (const auto set = own->second.find(std::string(key)); set != own->second.end())
-            return set->second;
+        if (auto* set = sim::lookup(own->second, std::string(key))) return *set;
         // A key that is not set on the node itself has no value here, even if the cluster sets it.
         if (owner == kBrokers) return "";
         const config::KeyFacts* facts = config::find_key(
@@ -381,12 +380,11 @@ void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& 
 checkers::RunConfig run_config(const Plan& plan) {
     const model::config::BrokerConfig broker = broker_config(plan);
     const auto features = model::metadata::initial_levels(plan.cluster.features);
-    const auto transaction_version = features.find(model::metadata::kTransactionVersion);
+    const auto* transaction_version = sim::lookup(features, model::metadata::kTransactionVersion);
     checkers::RunConfig setup{
         .cluster = cluster_setup(broker),
         .elr = features.contains(model::metadata::kEligibleLeaderReplicasVersion),
-        .transaction_version =
-            transaction_version == features.end() ? 0 : transaction_version->second,
+        .transaction_version = !transaction_version ? 0 : *transaction_version,
         .verifies_transactions = broker.transaction_partition_verification_enable};
     if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);

@@ -142,9 +142,8 @@ sim::Process& World::add_external_clients(const ExternalClients& external_client
 sim::HostId World::host_of_real_client(std::string_view client_id) const {
     const auto next = static_cast<std::uint32_t>(host_parts_.size() + 1);
     if (next < sim::kHostPartsMax) host_parts_.emplace(client_id, next);
-    const auto known = host_parts_.find(client_id);
     return sim::part_of_host(host(kExternalClients).id(),
-                             known == host_parts_.end() ? next : known->second);
+                             sim::value_or(host_parts_, client_id, next));
 }
 
 sim::HostId World::host_of_real_client(std::string_view client_id, sim::HostId of) const {
@@ -221,8 +220,7 @@ bool World::shut_down(std::string_view name) {
 }
 
 Workload* World::user_of(std::string_view client) const {
-    const auto user = users_.find(client);
-    return user == users_.end() ? nullptr : user->second;
+    return sim::value_or(users_, client, nullptr);
 }
 
 std::vector<model::TopicPartition> World::partitions() const {

@@ -58,8 +58,7 @@ public:
     std::vector<std::string> in_rack(std::string_view rack) const;
     /// Returns std::nullopt if the node or client has no rack.
     std::optional<std::string> rack_of(const std::string& name) const {
-        const auto found = racks_.find(name);
-        return found == racks_.end() ? std::nullopt : std::optional(found->second);
+        return sim::optional_at(racks_, name);
     }
     bool is_node(std::string_view name) const;
     bool is_broker(std::string_view name) const;

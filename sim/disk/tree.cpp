@@ -8,8 +8,7 @@
 namespace assize::sim {
 
 const TreeEntry* Tree::find(std::string_view path) const {
-    const auto found = entries_.find(path);
-    return found == entries_.end() ? nullptr : &found->second;
+    return lookup(entries_, path);
 }
 
 std::vector<std::string> Tree::paths_below(std::string_view directory) const {

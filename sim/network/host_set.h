@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/containers.h"
 #include "sim/id.h"
 
 namespace assize::sim {

@@ -177,15 +177,14 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
 
 void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {
     if (fact.reason != model::PositionReason::kReset || !fact.position_before) return;
-    const auto answer = out_of_range_.find(processes_.find(consumer).host);
-    if (answer == out_of_range_.end()) return;
+    const auto* answer = sim::lookup(out_of_range_, processes_.find(consumer).host);
+    if (!answer) return;
     Partition& partition = find(fact.partition);
     for (const auto& [broker, replica] : partition.replicas) {
-        if (!replica.follows || replica.process != answer->second.sender) continue;
+        if (!replica.follows || replica.process != answer->sender) continue;
         partition.causes.push_back(
-            {.steps = {
-                 {answer->second.event, fmt::format("serves the fetch as a follower of epoch {}",
-                                                    replica.leader_epoch)}}});
+            {.steps = {{answer->event, fmt::format("serves the fetch as a follower of epoch {}",
+                                                   replica.leader_epoch)}}});
     }
 }
 

@@ -21,8 +21,7 @@ namespace assize::checkers {
 namespace {
 
 std::int64_t exposure_of(const PropertyVerdict& verdict, std::string_view name) {
-    const auto found = verdict.exposure.find(std::string(name));
-    return found == verdict.exposure.end() ? 0 : found->second;
+    return sim::value_or(verdict.exposure, std::string(name), 0);
 }
 
 std::int64_t exposure_of(const Verdict& verdict, Property property, std::string_view name) {

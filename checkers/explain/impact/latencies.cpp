@@ -32,8 +32,7 @@ constexpr std::size_t kSampledSendsMost = 65'536;
 /// Returns the map entry for `name`. Allocates a string only if the name is new.
 template <class Map>
 typename Map::mapped_type& flow_entry(Map& map, std::string_view name) {
-    const auto found = map.find(name);
-    return found == map.end() ? map[std::string(name)] : found->second;
+    return sim::entry_named(map, name);
 }
 
 }  // namespace

@@ -67,9 +67,8 @@ std::string SettingsInForce::how_ignored(const Change& change, std::int32_t brok
     if (!change.applied.contains(broker) || change.applied.at(broker) > calm.from)
         return "had not received it";
     if (change.span.to <= calm.from || !change.is_of_topic) return "";
-    const auto ignored = change.ignored.find(broker);
-    if (ignored != change.ignored.end() && ignored->second > calm.from)
-        return "still appended batches that the setting forbids";
+    const auto* ignored = sim::lookup(change.ignored, broker);
+    if (ignored && *ignored > calm.from) return "still appended batches that the setting forbids";
     if (fact.key != "min.insync.replicas" || !fact.value) return "";
     for (const auto& [id, partition] : evidence_.outages.partitions()) {
         const Outages::State& state = partition.state_at(calm.from);

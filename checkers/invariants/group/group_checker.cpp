@@ -234,11 +234,10 @@ void GroupChecker::check_owners(const Group& group, const std::string& id, const
 
 void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
     if (fact.generation < 0 || group.protocol.empty()) return;
-    const auto removed = group.removed.find(fact.member);
-    if (removed != group.removed.end()) {
+    if (auto* removed = sim::lookup(group.removed, fact.member)) {
         violate(Invariant::kOnlyCurrentMembersCommit, group,
                 fmt::format("a refusal: {} is no member", fact.member),
-                fmt::format("{}@{} was committed", fact.partition, fact.offset), removed->second);
+                fmt::format("{}@{} was committed", fact.partition, fact.offset), *removed);
         return;
     }
     check_epoch(fact, group);
@@ -252,8 +251,7 @@ void GroupChecker::on(const OffsetPending& fact, Group& group) {
 }
 
 void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) {
-    const auto found = group.members.find(fact.member);
-    const Member* member = found == group.members.end() ? nullptr : &found->second;
+    const Member* member = sim::lookup(group.members, fact.member);
     const std::int32_t current = group.is_classic() ? group.generation
                                  : member           ? member->epoch
                                                     : fact.generation;

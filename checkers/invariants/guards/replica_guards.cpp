@@ -117,11 +117,10 @@ void ReplicaGuards::check_response(const Events& event, const Replica& replica,
 /// must have sent an older one.
 void ReplicaGuards::check_fetch(Invariant invariant, const Replica& leader, sim::NameId name,
                                 std::int32_t follower) {
-    const auto highest = highest_.find({follower, name});
-    if (highest == highest_.end() || highest->second >= leader.leader_epoch) return;
-    violate(
-        invariant, leader, fmt::format("a fetch in epoch {}", leader.leader_epoch),
-        fmt::format("it counts one of node {}, which is in epoch {}", follower, highest->second));
+    auto* highest = sim::lookup(highest_, {follower, name});
+    if (!highest || *highest >= leader.leader_epoch) return;
+    violate(invariant, leader, fmt::format("a fetch in epoch {}", leader.leader_epoch),
+            fmt::format("it counts one of node {}, which is in epoch {}", follower, *highest));
 }
 
 void ReplicaGuards::violate(Invariant invariant, const Replica& replica, std::string expected,

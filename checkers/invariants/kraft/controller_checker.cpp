@@ -133,18 +133,17 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
                                       sim::EventId at) {
     const bool may_join = before && !is_unclean_revert(*before, now);
     for (std::size_t i = 0; may_join && i < now.isr.size(); ++i) {
-        const auto broker = brokers_.find(now.isr[i]);
-        if (broker == brokers_.end() || broker_lists::contains(before->isr, now.isr[i])) continue;
+        auto* broker = sim::lookup(brokers_, now.isr[i]);
+        if (!broker || broker_lists::contains(before->isr, now.isr[i])) continue;
         const bool is_current =
-            i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->second.epoch;
-        if (broker->second.fenced || !is_current) {
-            violations_.add(Invariant::kJoinsIsrWhenCaughtUp, {label_in(now)},
-                            fmt::format("{}, unfenced, with epoch {} to join",
-                                        broker_name(now.isr[i]), broker->second.epoch),
-                            broker->second.fenced
-                                ? "it is fenced"
-                                : fmt::format("epoch {}", now.isr_broker_epochs[i]),
-                            {broker->second.said_at, at});
+            i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->epoch;
+        if (broker->fenced || !is_current) {
+            violations_.add(
+                Invariant::kJoinsIsrWhenCaughtUp, {label_in(now)},
+                fmt::format("{}, unfenced, with epoch {} to join", broker_name(now.isr[i]),
+                            broker->epoch),
+                broker->fenced ? "it is fenced" : fmt::format("epoch {}", now.isr_broker_epochs[i]),
+                {broker->said_at, at});
         }
     }
     const bool elected = now.leader && now.leader_elected;

@@ -18,8 +18,7 @@ void IndexChecker::on_event(const Events& event) {
 }
 
 IndexChecker::Log* IndexChecker::find(const ReplicaRef& replica_ref) {
-    const auto found = logs_.find(replica_ref.key);
-    return found == logs_.end() ? nullptr : &found->second;
+    return sim::lookup(logs_, replica_ref.key);
 }
 
 std::optional<std::int64_t> IndexChecker::offset_at(const ReplicaKey& replica, std::int64_t segment,

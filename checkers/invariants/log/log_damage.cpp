@@ -194,9 +194,8 @@ void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
         if (!lies) {
             if (segment && shadow.before_cut) replica_ref.log.has_lost_truncation = true;
             // If the disk ignored earlier syncs of this file, the data of those syncs is lost too.
-            const auto earlier = replica_ref.log.unsynced.find(path);
-            if (earlier != replica_ref.log.unsynced.end())
-                lower(replica_ref.log.lost_pages_from, earlier->second);
+            if (auto* earlier = sim::lookup(replica_ref.log.unsynced, path))
+                lower(replica_ref.log.lost_pages_from, *earlier);
             return lower(replica_ref.log.lost_pages_from, from);
         }
         has_lied_ = true;
@@ -283,8 +282,7 @@ void LogDamage::for_logs_with(sim::HostId host, std::string_view path, Visit vis
 }
 
 const LogDamage::Log* LogDamage::find(const PartitionShadow& partition, std::int32_t broker) const {
-    const auto found = logs_.find(ReplicaKey(partition.number, broker));
-    return found == logs_.end() ? nullptr : &found->second;
+    return sim::lookup(logs_, ReplicaKey(partition.number, broker));
 }
 
 // --- Results -------------------------------------------------------------------------------

@@ -58,9 +58,7 @@ void RetentionChecker::on_event(const Events& event) {
 }
 
 const std::vector<Deletion>& RetentionChecker::of(std::string_view partition) const {
-    static const std::vector<Deletion> kNone;
-    const auto found = deletions_.find(partition);
-    return found == deletions_.end() ? kNone : found->second;
+    return sim::value_or_empty(deletions_, partition);
 }
 
 void RetentionChecker::violate(const ReplicaLocation& replica_ref, std::string expected,

@@ -154,8 +154,7 @@ std::optional<RetentionTerms> RetentionSettings::terms(std::string_view partitio
     const std::string_view topic = topic_of(partition);
     const TopicSetup* setup = setup_.topic_at(broker, topic);
     if (!setup) return std::nullopt;
-    const auto found = applied_.find(broker);
-    const Applied applied = found == applied_.end() ? Applied() : found->second;
+    const Applied applied = sim::value_or(applied_, broker, Applied());
     const bool settles = at - applied.changed_at < kSettling;
 
     Limits limits{setup->retention_ms, setup->retention_bytes, setup->deletes};

@@ -59,8 +59,7 @@ void ProducerChecker::violate(const ReplicaRef& replica_ref, std::int64_t produc
 }
 
 ProducerChecker::Log* ProducerChecker::find(const ReplicaRef& replica_ref) {
-    const auto found = logs_.find(replica_ref.key);
-    return found == logs_.end() ? nullptr : &found->second;
+    return sim::lookup(logs_, replica_ref.key);
 }
 
 // --- Batch by batch ------------------------------------------------------------------------
@@ -200,8 +199,7 @@ void ProducerChecker::check_rebuilt(Log& log, const Memories& told, const Replic
     for (const auto& [id, memory] : told) log.known.producers.try_emplace(id);
     const bool is_judged = log.complete && !processes_.node(replica_ref.broker).disk_erred_at;
     for (auto& [id, producer] : log.known.producers) {
-        const auto found = told.find(id);
-        const auto memory = found == told.end() ? std::nullopt : std::optional(found->second);
+        const auto memory = sim::optional_at(told, id);
         const ProducerHistory::Missing missing{
             .first_below = std::max(log.known.log_start_max, producer.expired_below),
             .any_below = producer.compacted_below,

@@ -61,8 +61,7 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
 void SessionChecker::end(std::string_view partition, std::uint64_t batch, const sim::Event& event) {
     const auto session = under_way_.find(session_of(event));
     if (session == under_way_.end()) return;
-    const auto found = session->second.find(partition);
-    if (found != session->second.end()) std::erase(found->second.batches, batch);
+    if (auto* found = sim::lookup(session->second, partition)) std::erase(found->batches, batch);
 }
 
 }  // namespace assize::checkers

@@ -8,8 +8,7 @@ void EligibleReplicas::on_change(const Change& change) {
     const std::uint64_t now = change.decided_at.value();
     const auto before = std::exchange(in_sync_, {});
     for (const std::int32_t broker : change.isr) {
-        const auto known = before.find(broker);
-        in_sync_.emplace(broker, known == before.end() ? Member{.joined_at = now} : known->second);
+        in_sync_.emplace(broker, sim::value_or(before, broker, Member{.joined_at = now}));
     }
     const bool is_full = static_cast<std::int32_t>(change.isr.size()) >= change.min_isr;
     if (is_full || change.unclean) return left_.clear();

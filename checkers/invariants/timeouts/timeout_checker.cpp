@@ -24,15 +24,13 @@ constexpr sim::Duration kRemovalBackoff = sim::Duration::milliseconds(500);
 /// Returns the state of a group or a transactional id. Creates the state if it does not exist.
 template <class States>
 auto& state_in(States& states, std::string_view name, const OffsetsTopic& topic) {
-    const auto found = states.find(name);
-    if (found != states.end()) return found->second;
+    if (auto* found = sim::lookup(states, name)) return *found;
     return states[std::string(name)] = {.partition = topic.partition_of(name)};
 }
 
 template <class Instants>
 sim::Instant last_of(const Instants& instants, std::string_view partition) {
-    const auto found = instants.find(partition);
-    return found == instants.end() ? sim::Instant::origin() : found->second;
+    return sim::value_or(instants, partition, sim::Instant::origin());
 }
 
 }  // namespace
@@ -86,8 +84,7 @@ void TimeoutChecker::on_delay(const EventOf<WorkDelayed, WorkResumed>& event) {
 sim::Instant TimeoutChecker::Duties::after_delays(sim::Instant time,
                                                   std::initializer_list<DelayPoint> points) const {
     for (const DelayPoint point : points) {
-        const auto found = delayed.find(point);
-        if (found != delayed.end()) time = std::max(time, found->second.until);
+        if (const auto* found = sim::lookup(delayed, point)) time = std::max(time, found->until);
     }
     return time;
 }
@@ -208,10 +205,9 @@ void TimeoutChecker::check_followers(Process& node) {
     const sim::Duration timeout = node.timeouts->replica_lag_time_max;
     auto& leaderships = node.duties.leaderships;
     std::erase_if(node.duties.may_lag, [&](std::size_t number) {
-        const auto found = leaderships.find(number);
+        auto* found = sim::lookup(leaderships, number);
         const auto is_behind = [](const auto& each) { return each.second.behind.has_value(); };
-        return found == leaderships.end() ||
-               std::ranges::none_of(found->second.followers, is_behind);
+        return !found || std::ranges::none_of(found->followers, is_behind);
     });
     for (const std::size_t number : node.duties.may_lag) {
         Leadership& leadership = leaderships.at(number);
@@ -332,8 +328,7 @@ void TimeoutChecker::on_group(const CoordinatorFacts& event, Duties& duties) {
     } else if (const auto* removed = event.as<GroupMemberRemoved>()) {
         members_in(*removed).erase(std::string(removed->member));
     } else if (const auto* pending = event.as<OffsetPending>()) {
-        const auto member = members_in(*pending).find(pending->member);
-        if (member != members_in(*pending).end()) member->second = now;
+        if (auto* member = sim::lookup(members_in(*pending), pending->member)) *member = now;
     } else if (const auto* unloaded = event.as<CoordinatorUnloaded>()) {
         std::erase_if(duties.groups, [&](const auto& each) {
             return each.second.partition == unloaded->partition;

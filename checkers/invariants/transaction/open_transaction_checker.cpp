@@ -177,8 +177,7 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
 /// gone, so the broker is not required to reopen such a transaction if a truncation later removes
 /// its marker.
 void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replica_ref) {
-    const auto log = logs_.find(replica_ref.key);
-    if (log != logs_.end()) forget_committed(log->second, replica_ref);
+    if (auto* log = sim::lookup(logs_, replica_ref.key)) forget_committed(*log, replica_ref);
 }
 
 /// Called when a log was truncated or loaded. The log then rebuilds its state from the remaining
@@ -206,8 +205,7 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
 }
 
 void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaLocation& replica_ref) {
-    const auto log = logs_.find(replica_ref.key);
-    if (log != logs_.end()) before_cut_[replica_ref.key] = log->second;
+    if (const auto* log = sim::lookup(logs_, replica_ref.key)) before_cut_[replica_ref.key] = *log;
     // A truncation in the middle of a batch removes the whole batch.
     const ReplicaShadow* replica = replica_ref.replica;
     cut(replica_ref, replica ? replica->end_of_records_below(Offset(fact.to)).value() : fact.to);

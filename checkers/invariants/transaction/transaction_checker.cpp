@@ -115,11 +115,9 @@ void TransactionChecker::note_new_partition(const HighWatermarkMoved& fact,
     if (!partition || !event.emitter || (!leads && fact.reason != HighWatermarkReason::kFollower))
         return;
     const std::string label(trace_.name(*partition));
-    const auto topic = deleted_topics_.find(topic_of(label));
-    if (topic == deleted_topics_.end() || fact.topic_id.empty() ||
-        topic->second.id != fact.topic_id)
-        return;
-    NewPartition& state = topic->second.partitions[label];
+    auto* topic = sim::lookup(deleted_topics_, topic_of(label));
+    if (!topic || fact.topic_id.empty() || topic->id != fact.topic_id) return;
+    NewPartition& state = topic->partitions[label];
     state.known_since.try_emplace({event.emitter->process, event.emitter->incarnation.value()},
                                   event.id);
     if (leads) state.committed_end = std::max(state.committed_end, fact.to);
@@ -302,8 +300,7 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         if (end == 0) continue;
         const Marker* marker = nullptr;
         if (markers != markers_.end()) {
-            const auto found = markers->second.find(partition);
-            if (found != markers->second.end()) marker = &found->second;
+            if (auto* found = sim::lookup(markers->second, partition)) marker = found;
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && (marker->committed > decision.event || marker->at < end)) continue;
@@ -364,9 +361,8 @@ void TransactionChecker::on(const TxnMarkerAppended& fact, const sim::Event& eve
     const auto partition = partition_of(event);
     if (!written_in_ || !partition || !ids_.contains(fact.producer_id)) return;
     const std::string label(trace_.name(*partition));
-    const auto topic = deleted_topics_.find(topic_of(label));
-    if (topic != deleted_topics_.end() && topic->second.id != fact.topic_id)
-        topic->second.partitions[label].marker_in_old = event.id;
+    auto* topic = sim::lookup(deleted_topics_, topic_of(label));
+    if (topic && topic->id != fact.topic_id) topic->partitions[label].marker_in_old = event.id;
     Marker& marker = markers_[fact.producer_id][label];
     uncommitted_.push_back({*partition, fact.producer_id, fact.base, *written_in_, event.id});
     if (marker.event > last_change(fact.producer_id) && *written_in_ < marker.leader_epoch) return;
@@ -407,8 +403,7 @@ const TransactionChecker::Step* TransactionChecker::last_step(std::int64_t produ
 }
 
 std::string TransactionChecker::transactional_id_of(std::int64_t producer_id) const {
-    const auto id = ids_.find(producer_id);
-    return id == ids_.end() ? std::string() : id->second;
+    return sim::value_or(ids_, producer_id, std::string());
 }
 
 std::map<std::string, TransactionChecker::Partitions> TransactionChecker::partitions_by_id() const {

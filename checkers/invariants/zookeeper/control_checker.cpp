@@ -194,8 +194,7 @@ void ControlChecker::add_disagreements(const std::string& name, const Broker& br
             const std::optional<std::int32_t> leader = partition.states.back().leader;
             if (!leader) continue;
             const std::string label = fmt::format("{}-{}", topic_name, index);
-            const auto found = broker.partitions.find(label);
-            Replica replica = found == broker.partitions.end() ? Replica() : found->second;
+            Replica replica = sim::value_or(broker.partitions, label, Replica());
             // Ignore a leader or follower role that the broker took before the partition's first
             // state was written. Such a role belongs to an earlier topic with this name.
             if (replica.role_taken_at < partition.states.front().written_at) replica.leader.reset();

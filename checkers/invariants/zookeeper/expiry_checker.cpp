@@ -18,15 +18,13 @@ std::string session_time_text(sim::Duration duration) {
 
 void ExpiryChecker::on_event(const Events& event) {
     const auto end = [&](std::int64_t id) {
-        if (const auto found = sessions_.find(id); found != sessions_.end())
-            found->second.is_ending = true;
+        if (auto* found = sim::lookup(sessions_, id)) found->is_ending = true;
     };
     if (const auto* touched = event.as<ZkSessionTouched>()) {
         contacts_[touched->server].insert_or_assign(touched->session,
                                                     Contact{touched->clock_ns, event.id});
-        const auto resumed = resumed_at_.find(event.emitter->process);
-        if (resumed == resumed_at_.end() ||
-            event.at - resumed->second > setup_.cluster.zookeeper_tick)
+        const auto* resumed = sim::lookup(resumed_at_, event.emitter->process);
+        if (!resumed || event.at - *resumed > setup_.cluster.zookeeper_tick)
             check_overdue(*touched);
     } else if (const auto* expired = event.as<ZkSessionExpired>()) {
         on(*expired);

@@ -93,8 +93,7 @@ void KafkaZnodes::restate(const Write& write, Fact fact) {
 KafkaZnodes::Partition* KafkaZnodes::find(std::string_view topic, std::int32_t partition) {
     const auto known = topics_.find(topic);
     if (known == topics_.end()) return nullptr;
-    const auto found = known->second.partitions.find(partition);
-    return found == known->second.partitions.end() ? nullptr : &found->second;
+    return sim::lookup(known->second.partitions, partition);
 }
 
 void KafkaZnodes::on_committed(const ZkTransaction& transaction, const sim::Event& event) {
@@ -315,14 +314,13 @@ void KafkaZnodes::on_state(const Write& write, const std::string& topic, std::in
 }
 
 void KafkaZnodes::check_writer(const Write& write, const std::string& label, const State& state) {
-    const auto election = elections_.find(epoch_);
+    const auto* election = sim::lookup(elections_, epoch_);
     const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
         violations_.add(invariant, about_partition(label), std::move(expected), std::move(observed),
-                        {election == elections_.end() ? sim::EventId(0) : election->second.won_at,
-                         state.written_at});
+                        {!election ? sim::EventId(0) : election->won_at, state.written_at});
     };
     const std::int64_t session = write.transaction.fact.session;
-    if (election == elections_.end() || election->second.session != session) {
+    if (!election || election->session != session) {
         violate(Invariant::kOneControllerPerEpoch,
                 fmt::format("writes of the controller of epoch {} only", epoch_),
                 fmt::format("one of session {:#x}", session));

@@ -136,16 +136,15 @@ void ZabChecker::on(const ZabStateChanged& fact, Server& server) {
 /// Checks that a leader proposed a transaction with this zxid and digest, directly after `last`.
 void ZabChecker::check_next(Invariant invariant, std::int32_t id, std::int64_t last,
                             std::int64_t zxid, std::uint32_t digest) {
-    const auto epoch = epochs_.find(epoch_of_zxid(zxid));
+    auto* epoch = sim::lookup(epochs_, epoch_of_zxid(zxid));
     const std::size_t counter = counter_of_zxid(zxid);
-    const bool is_proposed = epoch != epochs_.end() && counter >= 1 &&
-                             counter <= epoch->second.digests.size() &&
-                             epoch->second.digests[counter - 1] == digest;
+    const bool is_proposed = epoch && counter >= 1 && counter <= epoch->digests.size() &&
+                             epoch->digests[counter - 1] == digest;
     if (!is_proposed) {
         return violate(invariant, id, "a transaction that a leader proposed",
                        fmt::format("{} with checksum {}", zxid_text(zxid), digest));
     }
-    const std::int64_t before = counter == 1 ? epoch->second.base : zxid - 1;
+    const std::int64_t before = counter == 1 ? epoch->base : zxid - 1;
     if (last == before) return;
     violate(invariant, id, fmt::format("{} after {}", zxid_text(zxid), zxid_text(before)),
             fmt::format("after {}", zxid_text(last)));

@@ -98,10 +98,9 @@ bool OperationReader::read(const Forms& forms) {
     const auto kind = std::ranges::find(kKindNames, forms.text(f));
     if (!read_group(forms, fields)) return false;
     // A completion does not have to repeat the group of its invocation.
-    const auto invocation = invocations_.find(process.integer);
-    if (group_ == History::kNoGroup && invocation != invocations_.end() &&
-        invocation->second.is_open) {
-        group_ = invocation->second.group;
+    const auto* invocation = sim::lookup(invocations_, process.integer);
+    if (group_ == History::kNoGroup && invocation && invocation->is_open) {
+        group_ = invocation->group;
     }
     // A commit without a group is skipped, because we cannot know which group owns its offsets.
     // Other tools record their commits in that way.
@@ -371,13 +370,13 @@ bool OperationReader::end(const Forms& forms, const Fields& fields, OpKind kind)
     const Form& process = forms[fields.at[kProcessField]];
     const Form& type = forms[fields.at[kTypeField]];
     const std::size_t time = fields.at[1], value = fields.at[kValueField];
-    const auto invocation = invocations_.find(process.integer);
-    const bool is_paired = invocation != invocations_.end() && invocation->second.is_open;
+    auto* invocation = sim::lookup(invocations_, process.integer);
+    const bool is_paired = invocation && invocation->is_open;
     if (!is_paired && !first_orphan_) first_orphan_ = forms[0].place;
-    if (is_paired && invocation->second.kind != kind) {
+    if (is_paired && invocation->kind != kind) {
         return refuse(forms[fields.at[kFField]],
                       fmt::format("process {} ends a {} and invoked a {}", process.integer,
-                                  to_string(kind), to_string(invocation->second.kind)));
+                                  to_string(kind), to_string(invocation->kind)));
     }
     const bool repeats = value != 0 && !is_nothing(forms[value]);
     const bool says_what = repeats || !is_paired;
@@ -389,17 +388,16 @@ bool OperationReader::end(const Forms& forms, const Fields& fields, OpKind kind)
          .time = time != 0 && !is_nothing(forms[time]) ? std::optional(forms[time].integer)
                                                        : std::nullopt,
          .process = process.integer,
-         .invoked = is_paired ? invocation->second.position : position_,
+         .invoked = is_paired ? invocation->position : position_,
          .finished = position_,
          .outcome = outcome,
          .kind = kind,
          .group = group_},
-        says_what ? std::span<const Sent>(sent_) : std::span<const Sent>(invocation->second.sent),
-        polled_,
-        says_what ? std::span<const KeyId>(keys_) : std::span<const KeyId>(invocation->second.keys),
+        says_what ? std::span<const Sent>(sent_) : std::span<const Sent>(invocation->sent), polled_,
+        says_what ? std::span<const KeyId>(keys_) : std::span<const KeyId>(invocation->keys),
         says_what ? std::span<const Committed>(committed_)
-                  : std::span<const Committed>(invocation->second.committed));
-    if (is_paired) invocation->second.is_open = false;
+                  : std::span<const Committed>(invocation->committed));
+    if (is_paired) invocation->is_open = false;
     return true;
 }
 

@@ -79,8 +79,7 @@ void AckedSurvives::on(const model::SendEnded& fact, const sim::Event& event) {
     }
     const std::uint32_t partition = number_of(fact.partition);
     const auto& answers = partitions_[partition].answers;
-    const auto answer = answers.find(producer);
-    const Answer told = answer == answers.end() ? Answer{0, 0, -1} : answer->second;
+    const Answer told = sim::value_or(answers, producer, Answer{0, 0, -1});
     const PartitionEvents& of_partition = history_.events_of(fact.partition);
     const Value first = value_of(fact.value);
     const state::Sends& sends = ledger_.sends();

@@ -23,12 +23,10 @@ bool is_controller_forgotten(const ZooKeeperChecker& zookeeper) {
     const KafkaZnodes& znodes = zookeeper.znodes();
     const auto& lost = zookeeper.zab().metadata_lost();
     if (!lost || zookeeper.zab().setbacks() == 0 || !znodes.controller_epoch()) return false;
-    const auto election = znodes.elections().find(*znodes.controller_epoch());
-    if (election == znodes.elections().end() || election->second.won_at > lost->seen_at)
-        return false;
-    const auto registration = znodes.registrations().find(election->second.broker);
-    return registration != znodes.registrations().end() &&
-           registration->second > zookeeper.zab().restart();
+    auto* election = sim::lookup(znodes.elections(), *znodes.controller_epoch());
+    if (!election || election->won_at > lost->seen_at) return false;
+    const auto* registration = sim::lookup(znodes.registrations(), election->broker);
+    return registration && *registration > zookeeper.zab().restart();
 }
 
 }  // namespace

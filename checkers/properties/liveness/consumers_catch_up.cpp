@@ -97,12 +97,11 @@ void ConsumersCatchUp::forget(std::string_view topic) {
 bool ConsumersCatchUp::seems_caught_up(const std::string& partition,
                                        const Position& position) const {
     if (!position.in_deleted || position.was_revoked) return false;
-    const auto read = final_reads_.find(partition);
-    if (read == final_reads_.end() || !read->second.ended_at || !read->second.last) return false;
+    const auto* read = sim::lookup(final_reads_, partition);
+    if (!read || !read->ended_at || !read->last) return false;
     const bool is_before_end =
-        position.delivered_at == state::kNoEvent && position.next < read->second.end;
-    return position.in_deleted >= read->second.end &&
-           (is_before_end || position.next > read->second.end);
+        position.delivered_at == state::kNoEvent && position.next < read->end;
+    return position.in_deleted >= read->end && (is_before_end || position.next > read->end);
 }
 
 bool ConsumersCatchUp::is_pending(const RunState& run) const {
@@ -129,17 +128,15 @@ std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::missed(const Key& key,
                                                               const Position& position,
                                                               const RunState& run) const {
     const auto& [consumer, partition] = key;
-    const auto read = final_reads_.find(partition);
-    if (read == final_reads_.end() || !read->second.ended_at || !read->second.last)
-        return std::nullopt;
+    const auto* read = sim::lookup(final_reads_, partition);
+    if (!read || !read->ended_at || !read->last) return std::nullopt;
     const auto& setups = run.setup().consumers;
     const auto setup = std::ranges::find(setups, consumer, &ConsumerSetup::name);
     const bool is_known = setup != setups.end();
     if (!position.next && is_known && !setup->from_earliest) return std::nullopt;
-    const bool is_out_of_range = position.topic_deleted && position.next > read->second.end;
+    const bool is_out_of_range = position.topic_deleted && position.next > read->end;
     return due_in(partition, is_out_of_range ? 0 : position.next.value_or(0),
-                  std::min(*read->second.last + 1, read->second.end),
-                  is_known && setup->reads_committed);
+                  std::min(*read->last + 1, read->end), is_known && setup->reads_committed);
 }
 
 std::optional<ConsumersCatchUp::Due> ConsumersCatchUp::due_in(std::string_view partition,

@@ -68,8 +68,7 @@ std::optional<TransactionsClose::Hanging> TransactionsClose::judge(
     std::uint32_t partition, const state::Logs::OpenedTransaction& open) const {
     const state::WrittenBatch& batch = ledger_.logs().written()[open.opened_by];
     const std::string& name = ledger_.partition_name(partition);
-    const auto found = known_.find(batch.producer_id);
-    const Known* known = found == known_.end() ? nullptr : &found->second;
+    const Known* known = sim::lookup(known_, batch.producer_id);
     const bool is_awaited =
         known && known->is_under_way() && known->partitions.contains(name) && !is_overdue(*known);
     if (is_awaited) return std::nullopt;

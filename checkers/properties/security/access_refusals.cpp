@@ -220,10 +220,9 @@ std::optional<std::string> AccessRefusals::why_refused(const std::string& proces
                                                        const ProcessHistory& processes,
                                                        sim::Instant since) const {
     const auto error = by_process_.find(process);
-    const auto why = by_host_.find(processes.find(process).host);
-    if (error == by_process_.end() || why == by_host_.end() || error->second < since)
-        return std::nullopt;
-    return process + " has no access: " + why->second;
+    const auto* why = sim::lookup(by_host_, processes.find(process).host);
+    if (error == by_process_.end() || !why || error->second < since) return std::nullopt;
+    return process + " has no access: " + *why;
 }
 
 }  // namespace assize::checkers

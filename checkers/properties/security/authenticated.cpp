@@ -8,8 +8,7 @@ namespace assize::checkers {
 
 template <class Fact>
 Authenticated::Connection* Authenticated::find(const Fact& fact, const Events& event) {
-    const auto found = connections_.find(link_of(fact, event));
-    return found == connections_.end() ? nullptr : &found->second;
+    return sim::lookup(connections_, link_of(fact, event));
 }
 
 void Authenticated::on_event(const Events& event) {

@@ -247,9 +247,7 @@ bool Commits::is_displaced(const CommittedOffset& offset,
 }
 
 const Commits::OfPartition& Commits::find(std::uint32_t group, std::uint32_t partition) const {
-    static const OfPartition kNothing;
-    const auto found = all_.find({group, partitions_.first_of(partition)});
-    return found == all_.end() ? kNothing : found->second;
+    return sim::value_or_empty(all_, {group, partitions_.first_of(partition)});
 }
 
 Commits::OfPartition& Commits::of(std::string_view group, std::string_view partition) {

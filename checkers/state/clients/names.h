@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/checker_assert.h"
+#include "sim/containers.h"
 
 namespace assize::checkers::state {
 
@@ -19,8 +20,7 @@ inline constexpr std::uint32_t kNoNumber = 0xffffffff;
 class Names {
 public:
     std::uint32_t of(std::string_view text) {
-        const auto found = numbers_.find(text);
-        if (found != numbers_.end()) return found->second;
+        if (auto* found = sim::lookup(numbers_, text)) return *found;
         const auto number = static_cast<std::uint32_t>(texts_.size());
         texts_.emplace_back(text);
         first_.push_back(number);
@@ -46,8 +46,7 @@ public:
     bool has_renewed() const { return has_renewed_; }
     /// Returns kNoNumber if the text has no number.
     std::uint32_t find(std::string_view text) const {
-        const auto found = numbers_.find(text);
-        return found == numbers_.end() ? kNoNumber : found->second;
+        return sim::value_or(numbers_, text, kNoNumber);
     }
     const std::string& operator[](std::uint32_t number) const {
         CHECKER_ASSERT(number < texts_.size(), "a number has a text");

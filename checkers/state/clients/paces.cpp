@@ -7,8 +7,7 @@ namespace {
 /// Returns the entry for `name`, adding it if necessary. Copies the name only for a new entry.
 template <class Map>
 typename Map::mapped_type& entry_named(Map& map, std::string_view name) {
-    const auto found = map.find(name);
-    return found == map.end() ? map[std::string(name)] : found->second;
+    return sim::entry_named(map, name);
 }
 
 }  // namespace
@@ -47,8 +46,7 @@ void Paces::on_processed(const Fact& fact, const sim::Event& event) {
 }
 
 Paces::Pace Paces::pace_in(const ByName<Pace>& paces, std::string_view name) {
-    const auto found = paces.find(name);
-    return found == paces.end() ? Pace() : found->second;
+    return sim::value_or(paces, name, Pace());
 }
 
 }  // namespace assize::checkers

@@ -173,10 +173,9 @@ std::uint32_t Sends::note_append(std::uint32_t partition, std::int64_t base, std
     CHECKER_ASSERT(best == kNoNumber || batches_[best].crc == crc,
                    "the index finds batches by their checksum");
     if (best == kNoNumber) {
-        const auto found = renumbered_.find({partitions_.first_of(partition), crc});
-        if (found == renumbered_.end() || batches_[found->second].records != records)
-            return kNoNumber;
-        best = found->second;
+        const auto* found = sim::lookup(renumbered_, {partitions_.first_of(partition), crc});
+        if (!found || batches_[*found].records != records) return kNoNumber;
+        best = *found;
     }
     batches_[best].appends += 1;
     auto& sends = producers_[batches_[best].producer].sends;

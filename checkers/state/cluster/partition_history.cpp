@@ -186,13 +186,11 @@ const PartitionEvents& PartitionHistory::events_of(std::string_view label) const
 }
 
 std::optional<sim::EventId> PartitionHistory::deletion_of(std::string_view topic_id) const {
-    const auto found = deletions_by_id_.find(topic_id);
-    return found == deletions_by_id_.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(deletions_by_id_, topic_id);
 }
 
 std::optional<sim::EventId> PartitionHistory::last_deletion_named(std::string_view topic) const {
-    const auto found = deletions_by_name_.find(topic);
-    return found == deletions_by_name_.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(deletions_by_name_, topic);
 }
 
 }  // namespace assize::checkers

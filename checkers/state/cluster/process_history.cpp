@@ -36,9 +36,7 @@ std::optional<sim::HostId> faulty_host_in(const ProcessHistory::Events& event) {
 /// Returns the value of a key, or an empty value if the key is missing.
 template <class Map, class Key>
 const typename Map::mapped_type& found_or_empty(const Map& map, const Key& key) {
-    static const typename Map::mapped_type kEmpty{};
-    const auto found = map.find(key);
-    return found == map.end() ? kEmpty : found->second;
+    return sim::value_or_empty(map, key);
 }
 
 }  // namespace
@@ -201,8 +199,7 @@ std::vector<model::BrokerId> ProcessHistory::wiped_by(sim::EventId event) const 
 }
 
 std::optional<sim::EventId> ProcessHistory::unclean_registration_of(model::BrokerId broker) const {
-    const auto found = unclean_registrations_.find(broker);
-    return found == unclean_registrations_.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(unclean_registrations_, broker);
 }
 
 }  // namespace assize::checkers

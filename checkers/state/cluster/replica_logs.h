@@ -126,8 +126,7 @@ struct PartitionShadow {
     /// the records that compaction removed. Returns null if no replica has compacted this range.
     const EpochRuns* runs_before_cleaning(model::Offset begin, model::Offset end) const;
     const ReplicaShadow* find(model::BrokerId broker) const {
-        const auto found = replicas.find(broker);
-        return found == replicas.end() ? nullptr : &found->second;
+        return sim::lookup(replicas, broker);
     }
 };
 

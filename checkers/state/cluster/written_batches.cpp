@@ -72,10 +72,9 @@ bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& ol
 void Logs::on(const sim::HostWiped&, const sim::Event& event) {
     for (const model::BrokerId broker : history_.processes.wiped_by(event.id)) {
         for (Partition& partition : all_) {
-            const auto found = partition.replicas.find(broker.value());
-            if (found == partition.replicas.end()) continue;
-            found->second = {.log_start = found->second.log_start,
-                             .created = found->second.created};
+            auto* found = sim::lookup(partition.replicas, broker.value());
+            if (!found) continue;
+            *found = {.log_start = found->log_start, .created = found->created};
         }
     }
 }

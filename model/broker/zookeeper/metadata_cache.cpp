@@ -76,8 +76,7 @@ metadata::MetadataDelta ZkMetadataCache::update(const wire::UpdateMetadataReques
 }
 
 Uuid ZkMetadataCache::leftover_id(const std::string& topic) const {
-    const auto found = leftover_ids_.find(topic);
-    return found == leftover_ids_.end() ? Uuid() : found->second;
+    return sim::value_or(leftover_ids_, topic, Uuid());
 }
 
 // Precedes the delta, because groups would otherwise drop their offsets of the topic.

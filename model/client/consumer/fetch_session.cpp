@@ -39,8 +39,7 @@ void FetchSession::begin(wire::FetchRequest& request) {
         for (const auto& [partition, wanted] : wanted_) add(request, partition, wanted);
     }
     for (const auto& [partition, sent] : sent_) {
-        const auto found = wanted_.find(partition);
-        const Wanted* now = found == wanted_.end() ? nullptr : &found->second;
+        const Wanted* now = sim::lookup(wanted_, partition);
         if (now && (!sent || !is_same_fetch(*sent, *now))) add(request, partition, *now);
         if (sent && (!now || now->topic_id != sent->topic_id)) {
             forget(request, partition, sent->topic_id);

@@ -190,13 +190,12 @@ OffsetCommits::Result OffsetCommits::on_answer(Commit& commit,
     auto first_error = wire::ErrorCode::kNone;
     for (const auto& topic : answer.topics) {
         for (const auto& told : topic.partitions) {
-            const auto ended = commit.ended.find({topic.name, told.partition_index});
-            if (ended == commit.ended.end()) continue;
+            auto* ended = sim::lookup(commit.ended, {topic.name, told.partition_index});
+            if (!ended) continue;
             // A broker whose session ends during its write does not learn the result.
             const bool is_open = coordinator_.is_for_zookeeper() &&
                                  told.error_code == wire::ErrorCode::kUnknownServerError;
-            note(ended->second,
-                 is_open ? CommitOutcome::kUnknown : commit_outcome_of(told.error_code),
+            note(*ended, is_open ? CommitOutcome::kUnknown : commit_outcome_of(told.error_code),
                  told.error_code);
             if (first_error == wire::ErrorCode::kNone) first_error = told.error_code;
         }

@@ -57,8 +57,7 @@ bool LeaderProgress::update_replica_end(const ReplicaKey& replica, Offset end,
 
 std::optional<Offset> LeaderProgress::end_of(BrokerId replica) const {
     for (const auto* replicas : {&voters_, &observers_}) {
-        const auto found = replicas->find(replica);
-        if (found != replicas->end()) return found->second.end;
+        if (const auto* found = sim::lookup(*replicas, replica)) return found->end;
     }
     return std::nullopt;
 }

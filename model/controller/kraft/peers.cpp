@@ -60,8 +60,7 @@ void Peers::send(BrokerId to, Query question) {
 }
 
 void Peers::back_off(BrokerId from, sim::MonotonicInstant now) {
-    const auto peer = peers_.find(from);
-    if (peer != peers_.end()) peer->second.pause_until = now + retry_backoff_;
+    if (auto* peer = sim::lookup(peers_, from)) peer->pause_until = now + retry_backoff_;
 }
 
 void Peers::reset() {

@@ -35,8 +35,7 @@ bool is_valid_transition(ReplicaState from, ReplicaState to) {
 }
 
 ReplicaState Partition::state_of(BrokerId replica) const {
-    const auto found = replica_states.find(replica);
-    return found == replica_states.end() ? ReplicaState::kNonExistent : found->second;
+    return sim::value_or(replica_states, replica, ReplicaState::kNonExistent);
 }
 
 Partition* Context::find(const TopicPartition& name) {

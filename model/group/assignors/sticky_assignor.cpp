@@ -47,9 +47,8 @@ private:
 constexpr std::int32_t kBeforeAnyGeneration = -1;
 
 bool exists(const PartitionCounts& partitions, const TopicPartition& partition) {
-    const auto topic = partitions.find(partition.topic);
-    return topic != partitions.end() && 0 <= partition.partition &&
-           partition.partition < topic->second;
+    const auto* topic = sim::lookup(partitions, partition.topic);
+    return topic && 0 <= partition.partition && partition.partition < *topic;
 }
 
 OwnershipClaims::OwnershipClaims(const PartitionCounts& partitions,

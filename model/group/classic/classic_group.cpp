@@ -81,18 +81,15 @@ ClassicGroup::ClassicGroup(std::string id, const wire::GroupMetadataValue& value
 // --- Members.
 
 ClassicMember* ClassicGroup::find(const std::string& member) {
-    const auto found = members_.find(member);
-    return found == members_.end() ? nullptr : &found->second;
+    return sim::lookup(members_, member);
 }
 
 const ClassicMember* ClassicGroup::find(const std::string& member) const {
-    const auto found = members_.find(member);
-    return found == members_.end() ? nullptr : &found->second;
+    return sim::lookup(members_, member);
 }
 
 const std::string* ClassicGroup::member_of(const std::string& instance) const {
-    const auto found = static_members_.find(instance);
-    return found == static_members_.end() ? nullptr : &found->second;
+    return sim::lookup(static_members_, instance);
 }
 
 ErrorCode ClassicGroup::check_member(const std::string& member,
@@ -156,9 +153,7 @@ bool ClassicGroup::supports(std::string_view protocol_type,
                             const std::vector<Protocol>& protocols) const {
     if (state_ == ClassicState::kEmpty) return !protocol_type.empty() && !protocols.empty();
     return protocol_type_ == protocol_type && std::ranges::any_of(protocols, [&](const auto& each) {
-               const auto count = protocol_counts_.find(each.name);
-               return std::cmp_equal(count == protocol_counts_.end() ? 0 : count->second,
-                                     members_.size());
+            return std::cmp_equal(sim::value_or(protocol_counts_, each.name, 0), members_.size());
            });
 }
 

@@ -14,13 +14,11 @@ constexpr std::int16_t kGroupValueVersion = 3;  // The last one without tagged f
 }  // namespace
 
 const ClassicGroup* ClassicGroups::find(const std::string& group) const {
-    const auto found = groups_.find(group);
-    return found == groups_.end() ? nullptr : &found->second;
+    return sim::lookup(groups_, group);
 }
 
 ClassicGroup* ClassicGroups::find_mutable(const std::string& group) {
-    const auto found = groups_.find(group);
-    return found == groups_.end() ? nullptr : &found->second;
+    return sim::lookup(groups_, group);
 }
 
 bool ClassicGroups::expire_next(coordinator::Now now) {

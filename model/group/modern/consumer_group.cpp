@@ -29,8 +29,7 @@ const ConsumerMember* ConsumerGroup::find(const std::string& member) const {
 }
 
 const std::string* ConsumerGroup::member_of(const std::string& instance) const {
-    const auto found = static_members_.find(instance);
-    return found == static_members_.end() ? nullptr : &found->second;
+    return sim::lookup(static_members_, instance);
 }
 
 bool ConsumerGroup::is_owned_by_another(const std::string& member, const Uuid& topic,

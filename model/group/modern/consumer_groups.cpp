@@ -129,9 +129,8 @@ sim::Duration ConsumerGroups::setting(const std::string& group, std::string_view
                                       sim::Duration otherwise) const {
     const auto own = group_settings_->find({metadata::ConfigResourceType::kGroup, group});
     if (own == group_settings_->end()) return otherwise;
-    const auto text = own->second.find(key);
-    const auto number =
-        text == own->second.end() ? std::nullopt : config::read_number(text->second);
+    const auto* text = sim::lookup(own->second, key);
+    const auto number = text ? config::read_number(*text) : std::nullopt;
     return number ? sim::Duration::milliseconds(*number) : otherwise;
 }
 
@@ -299,8 +298,7 @@ void ConsumerGroups::maybe_resolve_expressions(const ConsumerGroup& group,
 void ConsumerGroups::resolve_expressions(GroupDraft& draft, coordinator::Now now) const {
     const auto subscribers = draft.group().expression_subscribers();
     const auto before = draft.group().subscribed_topics();
-    const auto found = describable_.find(draft.id());
-    const DescribableTopics* only = found == describable_.end() ? nullptr : &found->second;
+    const DescribableTopics* only = sim::lookup(describable_, draft.id());
     for (const auto& [expression, count] : subscribers) {
         draft.write(wire::ConsumerGroupRegularExpressionKey{.group_id = draft.id(),
                                                             .regular_expression = expression},

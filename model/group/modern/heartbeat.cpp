@@ -128,10 +128,9 @@ void ConsumerGroups::advance_member(GroupDraft& draft, const std::string& member
 }
 
 void ConsumerGroups::follow_topics(GroupDraft& draft, SubscriptionChange change) {
-    const auto seen = topics_seen_.find(draft.id());
-    const bool is_up_to_date = seen != topics_seen_.end() &&
-                               seen->second.version == topics_version_ &&
-                               seen->second.epoch <= draft.group().epoch();
+    const auto* seen = sim::lookup(topics_seen_, draft.id());
+    const bool is_up_to_date =
+        seen && seen->version == topics_version_ && seen->epoch <= draft.group().epoch();
     if (is_up_to_date && !change.needs_assignment) return;
     if (change.needs_assignment ||
         hash_of_topics(draft.group(), topics_) != draft.group().metadata_hash()) {

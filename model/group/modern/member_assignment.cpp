@@ -45,8 +45,7 @@ const std::int32_t* find_epoch(const PartitionEpochs& partitions, const Uuid& to
                                std::int32_t partition) {
     const auto epochs = partitions.find(topic);
     if (epochs == partitions.end()) return nullptr;
-    const auto found = epochs->second.find(partition);
-    return found == epochs->second.end() ? nullptr : &found->second;
+    return sim::lookup(epochs->second, partition);
 }
 
 /// Returns true if the member may still own a revoked partition. Without a list, it may own any.

@@ -16,9 +16,8 @@ OffsetMap OffsetMap::of_buffer(std::int64_t bytes) {
 }
 
 bool OffsetMap::put(Key key, Offset offset) {
-    const auto known = offsets_.find(text(key));
-    if (known != offsets_.end()) {
-        known->second = offset;
+    if (auto* known = sim::lookup(offsets_, text(key))) {
+        *known = offset;
         return true;
     }
     if (offsets_.size() >= capacity_) return false;
@@ -27,9 +26,7 @@ bool OffsetMap::put(Key key, Offset offset) {
 }
 
 std::optional<Offset> OffsetMap::last_offset_of(Key key) const {
-    const auto known = offsets_.find(text(key));
-    if (known == offsets_.end()) return std::nullopt;
-    return known->second;
+    return sim::optional_at(offsets_, text(key));
 }
 
 void CleanedTransactions::add_aborted(const TxnEntry& aborted) {

@@ -55,9 +55,7 @@ void CleanerCheckpoints::load(sim::Fiber& fiber, LogDirectory& directory) {
 std::optional<Offset> CleanerCheckpoints::find(const PartitionLog& log) const {
     const auto directory = by_directory_.find(log.directory().path());
     if (directory == by_directory_.end()) return std::nullopt;
-    const auto found = directory->second.find(log.partition());
-    if (found == directory->second.end()) return std::nullopt;
-    return found->second;
+    return sim::optional_at(directory->second, log.partition());
 }
 
 void CleanerCheckpoints::set(sim::Fiber& fiber, const PartitionLog& log, Offset clean_end) {

@@ -25,8 +25,7 @@ std::optional<TopicPartition> partition_of(std::string_view name) {
 }
 
 Offset at_or_zero(const OffsetsByPartition& offsets, const TopicPartition& partition) {
-    const auto found = offsets.find(partition);
-    return found == offsets.end() ? Offset(0) : found->second;
+    return sim::value_or(offsets, partition, Offset(0));
 }
 
 /// Returns the text of a file, or an empty one if it does not exist.

@@ -118,8 +118,7 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.corpus, part.corpus);
     add_counts(into.probes, part.probes);
     for (const auto& [id, seed] : part.caveat_seeds) {
-        const auto runs = part.caveats.find(id);
-        if (runs != part.caveats.end()) add_caveat_runs(into, id, runs->second, seed);
+        if (auto* runs = sim::lookup(part.caveats, id)) add_caveat_runs(into, id, *runs, seed);
     }
     into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
     add_loss_runs(into, part.runs_with_loss, part.loss_seeds);

@@ -90,9 +90,8 @@ void keep_sends(Plan& plan, const std::string& topic, std::int32_t partition,
     for (ProducerPlan& producer : plan.producers) {
         std::int64_t number = 0;
         std::erase_if(producer.sends, [&](const SendPlan& send) {
-            const auto chosen = choices.partitions.find({producer.name, number++});
-            return send.topic == topic && chosen != choices.partitions.end() &&
-                   chosen->second != partition;
+            const auto* chosen = sim::lookup(choices.partitions, {producer.name, number++});
+            return send.topic == topic && chosen && *chosen != partition;
         });
         for (SendPlan& send : producer.sends) {
             if (send.topic == topic) send.partition.reset();

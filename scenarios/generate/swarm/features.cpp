@@ -60,12 +60,11 @@ std::vector<std::string_view> feature_names() {
 Features draw_features(const FeatureChances& chances, Draws draws) {
     Features features;
     for (const Feature& each : kFeatures) {
-        const auto given = chances.find(each.name);
+        const auto* given = sim::lookup(chances, each.name);
         const sim::Chance usual = sim::Chance::percent(
             std::max(features.has_transactions() ? each.percent_with_transactions : each.percent,
                      features.races ? each.percent_with_races : 0));
-        features.*each.is_used =
-            draws.split(each.name).happens(given == chances.end() ? usual : given->second);
+        features.*each.is_used = draws.split(each.name).happens(!given ? usual : *given);
     }
     if (features.default_timeouts || features.rolling_restart)
         features.races = features.early_end = false;

@@ -105,10 +105,9 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) 
     features.zookeepers = cluster.zookeepers;
     // Transactions and groups need three brokers, because internal topics have three replicas.
     // Groups also need a cluster that allows the short session timeouts of the generated members.
-    const auto session = cluster.config.find("group.min.session.timeout.ms");
+    auto* session = sim::lookup(cluster.config, "group.min.session.timeout.ms");
     if (cluster.brokers < 3) features.transactions = false;
-    if (cluster.brokers < 3 || session == cluster.config.end() ||
-        std::stoll(session->second) > 500) {
+    if (cluster.brokers < 3 || !session || std::stoll(*session) > 500) {
         features.groups = features.pipeline = false;
     }
     Scenario scenario{.name = "workload", .cluster = cluster};

@@ -48,9 +48,8 @@ DriverMessage creation_of(sim::Fiber& fiber, std::string_view kind,
                 if (value == assignor) classes.back() = text;
             }
         }
-        if (const auto found = settings.find("partition.assignment.strategy");
-            found != settings.end())
-            found->second = fmt::to_string(fmt::join(classes, ","));
+        if (auto* found = sim::lookup(settings, "partition.assignment.strategy"))
+            *found = fmt::to_string(fmt::join(classes, ","));
     }
     DriverMessage creation(kind);
     for (const auto& [key, value] : settings) {

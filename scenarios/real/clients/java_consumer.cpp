@@ -60,9 +60,8 @@ public:
         move(partition, offset.offset, model::PositionReason::kSeek);
     }
     std::optional<model::Offset> position(sim::Fiber&, const Partition& partition) override {
-        const auto found = owned_.find(partition);
-        return found != owned_.end() && found->second.is_valid ? found->second.offset
-                                                               : std::nullopt;
+        const auto* found = sim::lookup(owned_, partition);
+        return found && found->is_valid ? found->offset : std::nullopt;
     }
     std::string committed_metadata(sim::Fiber& fiber, const Partition& partition) override {
         for (;; fiber.sleep(config_.retry_backoff)) {
@@ -193,13 +192,11 @@ JavaConsumer::Result<std::vector<PartitionRecords>> JavaConsumer::poll(sim::Fibe
 
 void JavaConsumer::move(const Partition& partition, model::Offset to,
                         model::PositionReason reason) {
-    const auto found = owned_.find(partition);
-    if (found == owned_.end())
-        return void(early_moves_.insert_or_assign(partition, std::pair(to, reason)));
-    jvm_->incarnation.emit(
-        model::ConsumerPositionSet{to_string(partition), std::exchange(found->second.offset, to),
-                                   to, reason},
-        {.changed = sim::Changed::kYes});
+    auto* found = sim::lookup(owned_, partition);
+    if (!found) return void(early_moves_.insert_or_assign(partition, std::pair(to, reason)));
+    jvm_->incarnation.emit(model::ConsumerPositionSet{to_string(partition),
+                                                      std::exchange(found->offset, to), to, reason},
+                           {.changed = sim::Changed::kYes});
 }
 
 // --- Rebalances.

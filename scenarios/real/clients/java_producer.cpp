@@ -228,8 +228,7 @@ std::shared_ptr<SeenBatch> JavaProducer::on_batch(const std::string& partition,
         if (sends.empty() || sends.back().end != number)
             sends.push_back({"send", intern(name.substr(0, slash)), number, number});
         sends.back().end += 1;
-        if (const auto found = open_.find(number); found != open_.end())
-            open.push_back(&found->second);
+        if (auto* found = sim::lookup(open_, number)) open.push_back(found);
     }
     std::shared_ptr<SeenBatch> batch = open.empty() ? nullptr : open.front()->batch;
     if (!batch || batch->has_ended) {  // A part of a split batch is a new batch.

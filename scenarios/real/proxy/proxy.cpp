@@ -71,8 +71,7 @@ sim::Port Proxy::simulated_port(Service service) const {
 
 std::optional<model::zookeeper::ConnectResponse> Proxy::session_of(
     const std::string& broker) const {
-    const auto found = sessions_.find(broker);
-    return found == sessions_.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(sessions_, broker);
 }
 
 void Proxy::accept_simulated(sim::Fiber& fiber, const std::string& node, Service service) {

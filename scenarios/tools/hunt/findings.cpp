@@ -187,8 +187,7 @@ FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
 }
 
 std::string Findings::open_plan_of(const Failure& failure) const {
-    const auto found = options_.open_plans.find(failure.signature);
-    return found == options_.open_plans.end() ? "" : found->second;
+    return sim::value_or(options_.open_plans, failure.signature, "");
 }
 
 std::string Findings::replay_command(const CorpusEntry& corpus_entry) const {

@@ -86,8 +86,7 @@ bool has_kind(const HuntResult& result, const char* property) {
 }
 
 std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
-    const auto count = result.endings.find(std::string(to_string(ending)));
-    return count == result.endings.end() ? 0 : count->second;
+    return sim::value_or(result.endings, std::string(to_string(ending)), 0);
 }
 
 /// A reason why a hunt does not pass, other than a failure that it found.

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "sim/containers.h"
 #include "sim/invariant.h"
 #include "sim/wide_integer.h"
 
@@ -48,8 +49,7 @@ Link::PacketTimes Link::send(Instant now, std::size_t bytes, const Slowdown& slo
 }
 
 Link& Links::between(HostId from, HostId to) {
-    const auto known = links_.find({from, to});
-    if (known != links_.end()) return known->second;
+    if (auto* known = lookup(links_, {from, to})) return *known;
     const std::uint64_t number = std::uint64_t{from.value()} << 32 | to.value();
     const LinkProfile profile = from == to ? LinkProfile::loopback() : usual_;
     check(profile);

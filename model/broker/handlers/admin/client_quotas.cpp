@@ -38,10 +38,9 @@ bool matches(const metadata::QuotaEntity& entity,
              const wire::DescribeClientQuotasRequest& request) {
     if (request.strict && entity.size() != request.components.size()) return false;
     return std::ranges::all_of(request.components, [&](const Component& component) {
-        const auto named = entity.find(component.entity_type);
-        if (named == entity.end()) return false;
-        return MatchType(component.match_type) == MatchType::kAnyName ||
-               named->second == component.match;
+        const auto* named = sim::lookup(entity, component.entity_type);
+        if (!named) return false;
+        return MatchType(component.match_type) == MatchType::kAnyName || *named == component.match;
     });
 }
 

@@ -157,15 +157,14 @@ void SmallClusterWriter::bound_groups() {
     }
     const std::string_view name = model::metadata::kTransactionsTopic;
     const auto listed = std::ranges::find(deployment_.topics, name, &Topic::name);
-    const auto key = defaults_.find(broker_key_for(name, Change::kReplicationFactor));
+    const auto* key = sim::lookup(defaults_, broker_key_for(name, Change::kReplicationFactor));
     const bool is_listed = listed != deployment_.topics.end();
-    if (topics_.back().name != name && (is_listed || key != defaults_.end())) {
+    if (topics_.back().name != name && (is_listed || key)) {
         cluster_.ignored.push_back(
             {Note::Weight::kOutage,
              fmt::format("{} (replication.factor={}) and the transaction.* settings are not "
                          "simulated, because no producer has a transactional.id.",
-                         name,
-                         is_listed ? std::to_string(listed->replication_factor) : key->second)});
+                         name, is_listed ? std::to_string(listed->replication_factor) : *key)});
     }
     const auto rest = keep_each_kind(groups_, kSimulatedGroupsMost, kind_of_weakness);
     if (rest.empty()) return;

@@ -11,14 +11,14 @@
 #include "scenarios/tools/audit/live/admin_client.h"
 #include "scenarios/tools/audit/read/nodes.h"
 #include "scenarios/tools/audit/read/places.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios::audit {
 
 namespace {
 
 std::string described_value(const DescribedConfig& config, std::string_view key) {
-    const auto found = config.all.find(key);
-    return found == config.all.end() ? "" : found->second;
+    return sim::value_or(config.all, key, "");
 }
 
 // Infers the release from the keys that the broker knows, because no request returns the release.

@@ -169,10 +169,8 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
             // `image.volume`. The container's user cannot write to a volume that is mounted at any
             // other folder.
             const std::string moved = image.volume + (key == "log.dirs" ? "" : "/metadata");
-            const auto own = node.section.places.find(key);
-            Place place = own == node.section.places.end()
-                              ? service.place_of_new(image.prefix + "LOG_DIRS")
-                              : own->second;
+            const auto* own = sim::lookup(node.section.places, key);
+            Place place = own ? *own : service.place_of_new(image.prefix + "LOG_DIRS");
             place.edit.text.replace(place.edit.text.find("{value}"), 7, moved);
             node.section.places.emplace(Change::kVolumes, place);
         }

@@ -8,6 +8,7 @@
 
 #include "model/config/key_text.h"
 #include "scenarios/tools/audit/read/places.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios::audit {
 
@@ -95,9 +96,8 @@ std::string ComposeService::resolved(std::string_view text, Reading& reading) co
         }
         text.remove_prefix(end == text.npos ? key.size() : end + 1);
         std::string_view rest = end == text.npos ? "" : inner.substr(key.size());
-        const auto found = variables.find(key);
-        const bool is_set =
-            found != variables.end() && !(rest.starts_with(':') && found->second.empty());
+        const auto* found = sim::lookup(variables, key);
+        const bool is_set = found && !(rest.starts_with(':') && found->empty());
         rest.remove_prefix(rest.starts_with(':'));
         if (rest.starts_with('+')) {
             if (is_set) result += resolved(rest.substr(1), reading);
@@ -105,7 +105,7 @@ std::string ComposeService::resolved(std::string_view text, Reading& reading) co
             reading.defaulted_variables.insert(key);
             result += resolved(rest.substr(1), reading);
         } else {
-            result += is_set ? found->second : "${" + key + "}";
+            result += is_set ? *found : "${" + key + "}";
         }
     }
     return result.append(text);

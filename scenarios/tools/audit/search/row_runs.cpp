@@ -51,8 +51,7 @@ bool RowRuns::run(std::vector<Job> jobs, const Stop& stop) {
 }
 
 const RunHarm* RowRuns::find(const Job& job) const {
-    const auto found = results_.find(job);
-    return found == results_.end() ? nullptr : &found->second;
+    return sim::lookup(results_, job);
 }
 
 std::vector<const RunHarm*> RowRuns::unchanged(std::size_t row) const {

@@ -145,9 +145,8 @@ void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict)
     const auto is_promised = [&](const Violation& each) {
         return contract_.of(findings.property, each).is_promised();
     };
-    const auto promised = std::ranges::find_if(findings.doubts, is_promised);
-    const Violation& doubt =
-        promised == findings.doubts.end() ? findings.doubts.front() : *promised;
+    const auto* promised = sim::find_where(findings.doubts, is_promised);
+    const Violation& doubt = promised ? *promised : findings.doubts.front();
     Guarantee guarantee = contract_.of(findings.property, doubt);
     verdict.status = Status::kUndecided;
     verdict.promise = guarantee.promise;

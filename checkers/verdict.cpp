@@ -6,8 +6,7 @@
 namespace assize::checkers {
 
 const PropertyVerdict* Verdict::find(std::string_view name) const {
-    const auto found = std::ranges::find(properties, name, &PropertyVerdict::name);
-    return found == properties.end() ? nullptr : &*found;
+    return sim::find_by(properties, name, &PropertyVerdict::name);
 }
 
 bool Verdict::is_accepted(const PropertyVerdict& property) const {
@@ -228,9 +227,7 @@ Lead lead_of(const Verdict& verdict) {
 }
 
 const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict& property) {
-    const auto found =
-        std::ranges::find(verdict.expectations, property.name, &Expectation::property);
-    return found == verdict.expectations.end() ? nullptr : &*found;
+    return sim::find_by(verdict.expectations, property.name, &Expectation::property);
 }
 
 void mark_incomplete(Verdict& verdict) {

@@ -69,9 +69,8 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
     }
     std::vector<Expectation> of_caveats;
     for (const Caveat* caveat : caveat_catalogue()) {
-        const auto expected =
-            std::ranges::find(expectations, caveat->info.id, &Expectation::caveat);
-        if (expected == expectations.end()) continue;
+        auto* expected = sim::find_by(expectations, caveat->info.id, &Expectation::caveat);
+        if (!expected) continue;
         bool has_effect = false;
         for (const Findings& findings : all) {
             const Anomalies found = unexplained_in(findings);

@@ -4,6 +4,8 @@
 #include <array>
 #include <cstddef>
 
+#include "sim/containers.h"
+
 namespace assize::checkers {
 
 namespace {
@@ -119,8 +121,7 @@ bool needs_nodes(Property property) {
 }
 
 const PropertyRow* find_property(std::string_view name) {
-    const auto row = std::ranges::find(kPropertyTable, name, &PropertyRow::name);
-    return row == kPropertyTable.end() ? nullptr : &*row;
+    return sim::find_by(kPropertyTable, name, &PropertyRow::name);
 }
 
 }  // namespace assize::checkers

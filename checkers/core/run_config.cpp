@@ -7,8 +7,7 @@
 namespace assize::checkers {
 
 const TopicSetup* RunConfig::topic(std::string_view name) const {
-    const auto found = std::ranges::find(topics, name, &TopicSetup::name);
-    return found == topics.end() ? nullptr : &*found;
+    return sim::find_by(topics, name, &TopicSetup::name);
 }
 
 const TopicSetup* RunConfig::topic_at(std::int32_t node, std::string_view name) const {
@@ -19,18 +18,15 @@ const TopicSetup* RunConfig::topic_at(std::int32_t node, std::string_view name) 
 }
 
 const ProducerSetup* RunConfig::producer(std::string_view name) const {
-    const auto found = std::ranges::find(producers, name, &ProducerSetup::name);
-    return found == producers.end() ? nullptr : &*found;
+    return sim::find_by(producers, name, &ProducerSetup::name);
 }
 
 const ConsumerSetup* RunConfig::consumer(std::string_view name) const {
-    const auto found = std::ranges::find(consumers, name, &ConsumerSetup::name);
-    return found == consumers.end() ? nullptr : &*found;
+    return sim::find_by(consumers, name, &ConsumerSetup::name);
 }
 
 const PipelineSetup* RunConfig::pipeline(std::string_view group) const {
-    const auto found = std::ranges::find(pipelines, group, &PipelineSetup::group);
-    return found == pipelines.end() ? nullptr : &*found;
+    return sim::find_by(pipelines, group, &PipelineSetup::group);
 }
 
 bool RunConfig::is_node(std::string_view process) const {

@@ -57,8 +57,7 @@ public:
 
     /// Returns null if no endpoint has that name.
     static const metadata::Endpoint* named(const Endpoints& all, const std::string& name) {
-        const auto found = std::ranges::find(all, name, &metadata::Endpoint::name);
-        return found == all.end() ? nullptr : &*found;
+        return sim::find_by(all, name, &metadata::Endpoint::name);
     }
 
     static std::string in_capitals(std::string_view text) {

@@ -6,6 +6,7 @@
 #include <array>
 #include <vector>
 
+#include "sim/containers.h"
 #include "sim/invariant.h"
 
 namespace assize::model::metadata {
@@ -34,8 +35,7 @@ std::span<const Feature> supported_features() {
 }
 
 const Feature* find_feature(std::string_view name) {
-    const auto found = std::ranges::find(kFeatures, name, &Feature::name);
-    return found == kFeatures.end() ? nullptr : &*found;
+    return sim::find_by(kFeatures, name, &Feature::name);
 }
 
 sim::Result<void, std::string> check_feature_level(std::string_view name, std::int64_t level) {

@@ -49,8 +49,7 @@ struct BrokerRegistration {
     bool has_online(const Uuid& directory) const;
     /// Returns null if the broker has no listener of that name.
     const Endpoint* endpoint(std::string_view listener) const {
-        const auto found = std::ranges::find(endpoints, listener, &Endpoint::name);
-        return found == endpoints.end() ? nullptr : &*found;
+        return sim::find_by(endpoints, listener, &Endpoint::name);
     }
     bool operator==(const BrokerRegistration&) const = default;
 };

@@ -49,10 +49,7 @@ LeaderState::LeaderState(const Options& options, const BrokerIds& replicas, IsrS
 }
 
 RemoteReplica* LeaderState::find(BrokerId follower) {
-    for (RemoteReplica& remote : remotes_) {
-        if (remote.id() == follower) return &remote;
-    }
-    return nullptr;
+    return sim::find_by(remotes_, follower, &RemoteReplica::id);
 }
 
 const RemoteReplica* LeaderState::find(BrokerId follower) const {

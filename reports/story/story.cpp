@@ -68,10 +68,9 @@ void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const H
     sim::stable_sort(caveats, is_more_urgent);
     for (const checkers::CaveatInfo* each : caveats) {
         if (headline.about && each == headline.about->caveat) continue;
-        const auto about = std::ranges::find(verdict.properties, each, &PropertyVerdict::caveat);
-        const std::string what = about == verdict.properties.end()
-                                     ? "Further violations have another cause."
-                                     : as_sentence("in addition, " + about->summary);
+        const auto* about = sim::find_by(verdict.properties, each, &PropertyVerdict::caveat);
+        const std::string what = about ? as_sentence("in addition, " + about->summary)
+                                       : "Further violations have another cause.";
         all.push_back(what + " " + caveat_sentence(*each));
     }
     for (const checkers::LimitVerdict& each : verdict.limits) {
@@ -85,11 +84,10 @@ void add_unknowns(Sentences& all, const checkers::Verdict& verdict, const Headli
     const auto add = [&](const std::string& why) {
         if (why != headline.sentence) add_sentence(all, "the result is undecided: " + why);
     };
-    const auto open = std::ranges::find_if(
+    auto* open = sim::find_where(
         verdict.properties, [&](const PropertyVerdict& each) { return is_open(verdict, each); });
-    if (!verdict.unknowns.empty() || open == verdict.properties.end()) add(why_undecided(verdict));
-    if (open != verdict.properties.end() && &*open != headline.about)
-        add(fmt::format("{} ({})", open->summary, open->name));
+    if (!verdict.unknowns.empty() || !open) add(why_undecided(verdict));
+    if (open && open != headline.about) add(fmt::format("{} ({})", open->summary, open->name));
 }
 
 std::string why_failed(const checkers::Objection& objection) {

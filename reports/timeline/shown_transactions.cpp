@@ -81,9 +81,8 @@ void ShownTransactions::learn_openings() {
 }
 
 ShownTransactions::Span* ShownTransactions::span_at(std::size_t index) {
-    const auto found = std::ranges::find_if(
+    return sim::find_where(
         spans_, [&](const Span& span) { return span.begin <= index && index < span.end; });
-    return found == spans_.end() ? nullptr : &*found;
 }
 
 bool ShownTransactions::contains(std::size_t index) const {

@@ -62,10 +62,8 @@ std::span<const EventWords> EventWordsTable::rows_of(std::size_t index) const {
 }
 
 const EventWords* EventWordsTable::find(std::size_t index) const {
-    for (const EventWords& each : rows_of(index)) {
-        if (applies(each, index)) return &each;
-    }
-    return nullptr;
+    return sim::find_where(rows_of(index),
+                           [&](const EventWords& each) { return applies(each, index); });
 }
 
 std::string_view EventWordsTable::sentence_of(std::size_t index) const {

@@ -38,8 +38,7 @@ using Wishes = std::map<std::string, std::optional<std::string>>;
 /// Returns the values that the keys had when the topic was created.
 Wishes as_made(const World& world, const fault::AlterTopic& alter) {
     const std::vector<TopicPlan>& planned = world.plan().topics;
-    const auto found = std::ranges::find(planned, alter.topic, &TopicPlan::name);
-    const TopicPlan* topic = found == planned.end() ? nullptr : &*found;
+    const TopicPlan* topic = sim::find_by(planned, alter.topic, &TopicPlan::name);
     if (!topic && world.external_clients()) {
         topic = world.external_clients()->topic_as_created(alter.topic);
     }

@@ -129,10 +129,7 @@ std::vector<std::string> names_of_fields(Language language) {
 
 template <class S>
 const Field<S>* find_field(std::string_view name) {
-    for (const Field<S>& each : fields<S>()) {
-        if (each.name == name) return &each;
-    }
-    return nullptr;
+    return sim::find_by(fields<S>(), name, &Field<S>::name);
 }
 
 /// Reads a table into `into`. If a key is missing, the corresponding member keeps its value.

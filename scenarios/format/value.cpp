@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/containers.h"
 #include "sim/unicode.h"
 
 namespace assize::scenarios::format {
@@ -30,8 +31,7 @@ struct Describe {
 }  // namespace
 
 const Entry* Table::find(std::string_view key) const {
-    const auto found = std::ranges::find(entries, key, &Entry::key);
-    return found == entries.end() ? nullptr : &*found;
+    return sim::find_by(entries, key, &Entry::key);
 }
 
 Entry* Table::find(std::string_view key) {

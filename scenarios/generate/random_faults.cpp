@@ -206,9 +206,8 @@ bool need_a_topic(const std::vector<std::string>& kinds) {
 std::string validate_mode_of(const std::vector<std::string>& names,
                              const ClusterScenario& cluster) {
     for (const std::string& name : names) {
-        const auto moment = std::ranges::find(random_moments(), name, &RandomMoment::name);
-        const ModeNeed need =
-            moment == random_moments().end() ? random_kind_of(name).mode : moment->mode;
+        const auto* moment = sim::find_by(random_moments(), name, &RandomMoment::name);
+        const ModeNeed need = moment ? moment->mode : random_kind_of(name).mode;
         if (!is_met(need, cluster)) return validate_mode("'" + name + "'", need, cluster);
     }
     return "";

@@ -6,6 +6,7 @@
 #include "model/legend.h"
 #include "scenarios/plan/gateway_facts.h"
 #include "scenarios/plan/real_node_facts.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios {
 
@@ -30,8 +31,7 @@ const std::vector<std::string>& names_of_event_kinds() {
 }
 
 const sim::LegendEntry* find_event_kind(std::string_view name) {
-    const auto found = std::ranges::find(event_kinds(), name, &sim::LegendEntry::name);
-    return found == event_kinds().end() ? nullptr : &*found;
+    return sim::find_by(event_kinds(), name, &sim::LegendEntry::name);
 }
 
 }  // namespace assize::scenarios

@@ -130,9 +130,7 @@ void PolledView::forget(const std::string& node, Service service) {
 // --- Roles.
 
 const model::NodeConfig* PolledView::find_node(std::optional<model::BrokerId> id) const {
-    const auto found =
-        std::ranges::find_if(cluster_.nodes, [&](auto& each) { return each.id == id; });
-    return found == cluster_.nodes.end() ? nullptr : &*found;
+    return sim::find_where(cluster_.nodes, [&](auto& each) { return each.id == id; });
 }
 
 model::BrokerId PolledView::id_of(std::string_view node) const {

@@ -75,10 +75,9 @@ void ErrorsExplained::on_event(const Events& event) {
     const auto* call = event.as<model::CallFailed>();
     if (failed ? !failed->fatal : !call || call->call != "poll") return;
     const std::string error(failed ? failed->error : call->error);
-    const auto row = std::ranges::find_if(
+    const auto* row = sim::find_where(
         kGroundsOfErrors, [&](const auto& each) { return names_in(each.first).contains(error); });
-    const unsigned needs =
-        kByDamage | (row == std::end(kGroundsOfErrors) ? kByAnyFault : row->second);
+    const unsigned needs = kByDamage | (!row ? kByAnyFault : row->second);
     const auto is_same = [&](const Unexplained& each) {
         return each.client == client && each.error == error;
     };

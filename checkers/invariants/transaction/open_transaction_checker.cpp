@@ -45,10 +45,9 @@ std::span<const OpenTransactionChecker::InLog> OpenTransactionChecker::in(
 
 OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& transactions,
                                                                  std::int64_t producer_id) {
-    const auto found = std::ranges::find_if(transactions, [&](const InLog& each) {
+    return sim::find_where(transactions, [&](const InLog& each) {
         return each.producer_id == producer_id && each.is_open();
     });
-    return found == transactions.end() ? nullptr : &*found;
 }
 
 /// Removes transactions whose markers are committed.

@@ -208,8 +208,7 @@ void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& 
     count_ += 1;
     by_host_.insert_or_assign(peer, refusal.reason);
     refusal.first = event.id;
-    const auto known = std::ranges::find(all_, refusal.reason, &AccessRefusal::reason);
-    if (known != all_.end()) {
+    if (auto* known = sim::find_by(all_, refusal.reason, &AccessRefusal::reason)) {
         known->times += 1;
     } else if (all_.size() < kReasonsKept) {
         all_.push_back(std::move(refusal));

@@ -55,10 +55,9 @@ const Logs::Replica* Logs::Partition::log_of_leader() const {
 }
 
 const Leadership* Logs::Partition::election_without(std::int64_t offset, std::int32_t epoch) const {
-    for (const Leadership& each : leaderships()) {
-        if (each.epoch.value() > epoch && each.log_end.value() <= offset) return &each;
-    }
-    return nullptr;
+    return sim::find_where(leaderships(), [&](const Leadership& each) {
+        return each.epoch.value() > epoch && each.log_end.value() <= offset;
+    });
 }
 
 bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const {

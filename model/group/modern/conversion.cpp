@@ -105,19 +105,17 @@ void become_classic(GroupDraft& draft, const metadata::TopicsImage& topics, std:
     for (const auto& [id, member] : draft.group().members()) {
         const auto& metadata = member->metadata;
         const auto& classic = *metadata.classic_member_metadata;
-        const auto chosen = std::ranges::find(classic.supported_protocols, protocol,
-                                              [](const auto& each) { return each.name; });
-        value.members.push_back(
-            {.member_id = id,
-             .group_instance_id = metadata.instance_id,
-             .client_id = metadata.client_id,
-             .client_host = metadata.client_host,
-             .rebalance_timeout = metadata.rebalance_timeout_ms,
-             .session_timeout = classic.session_timeout_ms,
-             .subscription =
-                 chosen == classic.supported_protocols.end() ? wire::Bytes() : chosen->metadata,
-             .assignment =
-                 encode_assignment(to_assignment(with_topic_names(member->target, topics)))});
+        const auto* chosen = sim::find_by(classic.supported_protocols, protocol,
+                                          [](const auto& each) { return each.name; });
+        value.members.push_back({.member_id = id,
+                                 .group_instance_id = metadata.instance_id,
+                                 .client_id = metadata.client_id,
+                                 .client_host = metadata.client_host,
+                                 .rebalance_timeout = metadata.rebalance_timeout_ms,
+                                 .session_timeout = classic.session_timeout_ms,
+                                 .subscription = !chosen ? wire::Bytes() : chosen->metadata,
+                                 .assignment = encode_assignment(
+                                     to_assignment(with_topic_names(member->target, topics)))});
     }
     const std::string id = draft.id();
     erase_group(draft);

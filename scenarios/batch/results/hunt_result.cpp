@@ -78,10 +78,9 @@ std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
 }
 
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) {
-    const auto found = std::ranges::find_if(kinds, [&](const FailureKind& each) {
+    return sim::find_where(kinds, [&](const FailureKind& each) {
         return each.failure.signature == failure.signature;
     });
-    return found == kinds.end() ? nullptr : &*found;
 }
 
 void add_exit_code(HuntResult& into, const std::string& scenario, std::int64_t code) {

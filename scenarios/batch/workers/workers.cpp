@@ -28,9 +28,8 @@ bool Workers::has_room() const {
 }
 
 void Workers::give(std::uint64_t job) {
-    const auto seat =
-        std::ranges::find_if(seats_, [](const WorkerSlot& each) { return !each.task; });
-    INVARIANT(seat != seats_.end(), "give() requires has_room()");
+    auto* seat = sim::find_where(seats_, [](const WorkerSlot& each) { return !each.task; });
+    INVARIANT(seat, "give() requires has_room()");
     // The first job forks all worker processes, so that they all start with the same copy of this
     // process's memory.
     const bool is_first = std::ranges::none_of(

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "model/config/words.h"
+#include "sim/containers.h"
 #include "sim/invariant.h"
 
 namespace assize::scenarios::fault {
@@ -191,10 +192,8 @@ std::span<const ApiErrors> all_api_errors() {
 }
 
 const ApiErrors* find_api_errors(std::string_view api) {
-    for (const ApiErrors& each : kApiErrors) {
-        if (to_string(each.api) == api) return &each;
-    }
-    return nullptr;
+    return sim::find_where(kApiErrors,
+                           [&](const ApiErrors& each) { return to_string(each.api) == api; });
 }
 
 }  // namespace assize::scenarios::fault

@@ -95,9 +95,7 @@ void Confirmation::add_attempt(KafkaRun attempt) {
 }
 
 const KafkaRun* Confirmation::example() const {
-    const auto found =
-        std::ranges::find_if(attempts, [](const KafkaRun& each) { return each.run.has_value(); });
-    return found == attempts.end() ? nullptr : &*found;
+    return sim::find_where(attempts, [](const KafkaRun& each) { return each.run.has_value(); });
 }
 
 const KafkaRun* Confirmation::shown() const {

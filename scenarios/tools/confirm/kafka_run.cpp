@@ -76,9 +76,7 @@ std::string violations_in_words(const checkers::Verdict& verdict, std::string_vi
 const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdict) {
     const checkers::PropertyVerdict* leading = verdict.leading();
     if (leading && leading->has_violation()) return leading;
-    const auto found =
-        std::ranges::find_if(verdict.properties, &checkers::PropertyVerdict::has_violation);
-    return found == verdict.properties.end() ? nullptr : &*found;
+    return sim::find_where(verdict.properties, &checkers::PropertyVerdict::has_violation);
 }
 
 std::string_view KafkaRun::outcome() const {

@@ -303,11 +303,10 @@ sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string
 }
 
 const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failure& failure) {
-    const auto found = std::ranges::find_if(corpus, [&](const CorpusEntry& corpus_entry) {
+    return sim::find_where(corpus, [&](const CorpusEntry& corpus_entry) {
         return corpus_entry.failure.signature == failure.signature && corpus_entry.error.empty() &&
                corpus_entry.is_open();
     });
-    return found == corpus.end() ? nullptr : &*found;
 }
 
 sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,

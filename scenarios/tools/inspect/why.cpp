@@ -63,8 +63,7 @@ std::vector<FaultRow> faults_of(const WhyReport& report) {
     std::vector<FaultRow> rows;
     for (std::size_t i = 0; i < report.run.plan.faults.size(); ++i) {
         FaultRow row{.fault = i, .what = std::string(name_of(report.run.plan.faults[i].action))};
-        const auto story = std::ranges::find(begun, i, &BegunFault::fault);
-        if (story != begun.end()) {
+        if (const auto* story = sim::find_by(begun, i, &BegunFault::fault)) {
             row.what = story->what;
             row.at = story->at;
         }

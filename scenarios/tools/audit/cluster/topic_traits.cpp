@@ -12,6 +12,7 @@
 #include "model/metadata/topic_name.h"
 #include "reports/words/sentences.h"
 #include "scenarios/tools/audit/cluster/assumptions.h"
+#include "sim/containers.h"
 #include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit {
@@ -133,8 +134,7 @@ std::vector<TopicTraits> traits_of_topics(const Deployment& deployment) {
         topics.push_back(traits_of_topic("", nullptr, broker, map));
     }
     const auto add_internal = [&](std::string_view name) {
-        const auto found = std::ranges::find(deployment.topics, name, &Topic::name);
-        topics.push_back(traits_of_topic(name, found == deployment.topics.end() ? nullptr : &*found,
+        topics.push_back(traits_of_topic(name, sim::find_by(deployment.topics, name, &Topic::name),
                                          broker, map));
     };
     add_internal(model::metadata::kOffsetsTopic);

@@ -140,11 +140,10 @@ sim::Result<void, std::string> Auditor::list_bugs() {
         std::set<std::string> counted;
         for (std::size_t run = 0; run < runs.size(); ++run) {
             for (KnownBug met : runs[run]->bugs) {
-                const auto listed = std::ranges::find_if(bugs, [&](const KnownBug& each) {
-                    return each.caveat == met.caveat &&
-                           (!met.caveat.empty() || each.fault == fault);
-                });
-                if (listed != bugs.end()) {
+                if (auto* listed = sim::find_where(bugs, [&](const KnownBug& each) {
+                        return each.caveat == met.caveat &&
+                               (!met.caveat.empty() || each.fault == fault);
+                    })) {
                     ++listed->runs;
                     if (counted.insert(met.caveat).second) listed->fault += ", " + fault;
                     continue;

@@ -68,8 +68,7 @@ RunHarm::Column outage_column(const std::optional<checkers::ClientOutage>& outag
 
 void add_recovery(const Outcome& outcome, RunHarm& run) {
     const std::string recovers(to_string(checkers::Property::kClusterRecovers));
-    const auto failure = std::ranges::find(outcome.failures, recovers, &Failure::property);
-    if (failure != outcome.failures.end()) {
+    if (const auto* failure = sim::find_by(outcome.failures, recovers, &Failure::property)) {
         run.columns[Harm::kNotRecovered] = {.cause = failure->summary, .property = recovers};
         // The cluster did not recover, so the final read did not check all records. Assize may
         // still have found lost records by inspecting the disks. In that case, note that the
@@ -136,10 +135,9 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
                             .workaround = std::string(caveat.workaround),
                             .fault = {}});
     }
-    const auto unexplained = std::ranges::find_if(outcome.failures, [](const Failure& each) {
-        return each.caveat.empty() && each.unpromised.empty();
-    });
-    if (unexplained != outcome.failures.end()) {
+    if (const auto* unexplained = sim::find_where(outcome.failures, [](const Failure& each) {
+            return each.caveat.empty() && each.unpromised.empty();
+        })) {
         run.bugs.push_back(
             {.caveat = {}, .summary = unexplained->summary, .workaround = {}, .fault = {}});
     }

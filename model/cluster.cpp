@@ -476,9 +476,7 @@ bool Cluster::is_zookeeper(std::string_view name) const {
 }
 
 std::vector<std::string> Cluster::names() const {
-    std::vector<std::string> names;
-    for (const auto& [name, node] : nodes_) names.push_back(name);
-    return names;
+    return sim::keys_of(nodes_);
 }
 
 const std::string& Cluster::name_of(BrokerId id) const {

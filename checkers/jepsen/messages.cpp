@@ -74,10 +74,8 @@ void check_inconsistent_offsets(const Logs& logs, HistoryFindings& findings) {
             those, [&](const Logs::Entry& entry) { return polled[entry.message.value()]; });
         const Trait trait = seen < 2 ? Trait::kAcknowledgedOnly : Trait::kNone;
         findings.add(AnomalyKind::kInconsistentOffsets, trait, [&] {
-            std::vector<MessageId> values;
-            for (const Logs::Entry& entry : those.first(std::min(those.size(), kMaxListed))) {
-                values.push_back(entry.message);
-            }
+            const auto values = sim::collect<MessageId>(
+                those.first(std::min(those.size(), kMaxListed)), &Logs::Entry::message);
             return HistoryAnomaly{
                 .details = {{"key", first.key},
                             {"offset", first.offset},

@@ -120,8 +120,7 @@ std::vector<std::string> RunState::partitions() const {
 }
 
 std::vector<std::string> RunState::voters() const {
-    std::vector<std::string> names;
-    for (const ZooKeeperSetup& server : setup_.zookeepers) names.push_back(server.name);
+    auto names = sim::collect<std::string>(setup_.zookeepers, &ZooKeeperSetup::name);
     for (const NodeSetup& node : setup_.nodes) {
         if (node.is_voter) names.push_back(node.name);
     }

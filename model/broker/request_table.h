@@ -40,8 +40,7 @@ RequestTable<Services> with_rows(RequestTable<Services> table, const RequestTabl
 
 template <class Services>
 rpc::ApiVersionTable versions_of(const RequestTable<Services>& table) {
-    std::vector<rpc::ApiVersionRange> ranges;
-    for (const RequestRow<Services>& row : table) ranges.push_back(row.range);
+    auto ranges = sim::collect<rpc::ApiVersionRange>(table, &RequestRow<Services>::range);
     return rpc::ApiVersionTable(std::move(ranges));
 }
 

@@ -65,9 +65,7 @@ void Consumer::assign(const std::vector<TopicPartition>& partitions) {
 }
 
 std::vector<TopicPartition> Consumer::assignment() const {
-    std::vector<TopicPartition> partitions;
-    for (const auto& [partition, state] : assignment_.partitions) partitions.push_back(partition);
-    return partitions;
+    return sim::keys_of(assignment_.partitions);
 }
 
 void Consumer::subscribe(std::vector<std::string> topics, RebalanceListener* listener) {

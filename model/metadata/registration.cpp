@@ -61,10 +61,7 @@ BrokerIds to_broker_ids(const std::vector<std::int32_t>& ids) {
 }
 
 std::vector<std::int32_t> to_wire(const BrokerIds& brokers) {
-    std::vector<std::int32_t> ids;
-    ids.reserve(brokers.size());
-    for (BrokerId broker : brokers) ids.push_back(broker.value());
-    return ids;
+    return sim::collect<std::int32_t>(brokers, &BrokerId::value);
 }
 
 }  // namespace assize::model::metadata

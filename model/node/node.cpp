@@ -26,8 +26,7 @@ constexpr sim::Duration kQuorumPatience = sim::Duration::seconds(5);
 
 kraft::RaftOptions raft_options(const NodeSetup& setup) {
     const config::BrokerConfig& config = setup.config;
-    std::vector<BrokerId> voters;
-    for (const auto& [id, address] : setup.voters) voters.push_back(id);
+    const std::vector<BrokerId> voters = sim::keys_of(setup.voters);
     return {.node = config.node_id,
             .cluster_id = setup.cluster_id,
             .voters = kraft::VoterSet::of(voters),

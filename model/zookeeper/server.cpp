@@ -112,9 +112,7 @@ void EnsembleServer::run(sim::Fiber& fiber) {
 }
 
 std::vector<std::int64_t> EnsembleServer::sessions() const {
-    std::vector<std::int64_t> ids;
-    for (const auto& [id, timeout_ms] : tree_.sessions()) ids.push_back(id);
-    return ids;
+    return sim::keys_of(tree_.sessions());
 }
 
 // --- Connections.

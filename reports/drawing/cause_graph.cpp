@@ -158,8 +158,7 @@ std::vector<std::size_t> ranked_events(const CauseSources& sources,
             }
         }
     }
-    std::vector<std::size_t> ranked;
-    for (const auto& each : ranks) ranked.push_back(each.first);
+    std::vector<std::size_t> ranked = sim::keys_of(ranks);
     std::ranges::sort(ranked, {}, [&](std::size_t at) { return std::pair(ranks[at], ~at); });
     return ranked;
 }

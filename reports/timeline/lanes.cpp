@@ -75,8 +75,7 @@ std::tuple<int, std::size_t, std::string> order_of(const std::string& process) {
 Lanes lanes_for(const EventLog& log, const LaneNames& names, const std::vector<RowParts>& rows,
                 std::size_t most) {
     const Uses uses = uses_of(log, names, rows);
-    std::vector<std::string> processes;
-    for (const auto& [process, use] : uses) processes.push_back(process);
+    std::vector<std::string> processes = sim::keys_of(uses);
     sim::stable_sort(processes, std::ranges::greater(), [&](const std::string& process) {
         return std::pair(uses.at(process).is_needed, uses.at(process).rows);
     });

@@ -47,9 +47,7 @@ Selector::Steps Selector::steps_of(const TimelineSources& sources) {
 }
 
 std::vector<std::size_t> Selector::places_of(const Steps& steps) {
-    std::vector<std::size_t> places;
-    for (const auto& [index, step] : steps) places.push_back(index);
-    return places;
+    return sim::keys_of(steps);
 }
 
 Selection Selector::select() {

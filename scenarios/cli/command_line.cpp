@@ -17,6 +17,7 @@
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/safe_streams.h"
 #include "scenarios/plan/suggest.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios {
 
@@ -86,9 +87,7 @@ std::vector<std::string> option_names(const CLI::App& parser) {
 }
 
 std::vector<std::string> command_names(const CLI::App& line) {
-    std::vector<std::string> names;
-    for (const CLI::App* command : line.get_subcommands({})) names.push_back(command->get_name());
-    return names;
+    return sim::collect<std::string>(line.get_subcommands({}), &CLI::App::get_name);
 }
 
 std::string unknown_option(const CLI::App& line, const std::string& argument) {

@@ -54,8 +54,7 @@ void validate_app_topic(ParseContext& context, const Entry& entry) {
 void validate_identity(ParseContext& context, SourceLocation location, const std::string& topic) {
     context.validate_later(location, [topic](const Scenario& scenario) -> std::string {
         if (scenario.app->identity.contains(topic)) return "";
-        std::vector<std::string> known;
-        for (const auto& each : scenario.app->identity) known.push_back(each.first);
+        const std::vector<std::string> known = sim::keys_of(scenario.app->identity);
         return fmt::format(R"(the records of '{0}' have no identity{1}; add one to [app], such )"
                            R"(as identity = {{ "{0}" = "value" }})",
                            topic, did_you_mean(topic, known));

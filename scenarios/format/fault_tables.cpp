@@ -54,9 +54,7 @@ struct EventNameCodec : NameCodec<names_of_event_kinds> {
 };
 
 std::vector<std::string_view> action_names() {
-    std::vector<std::string_view> names;
-    for (const FaultKind& each : fault_kinds()) names.push_back(each.name);
-    return names;
+    return sim::collect<std::string_view>(fault_kinds(), &FaultKind::name);
 }
 
 WordList kafka_api_names() {

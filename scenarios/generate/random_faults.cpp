@@ -182,18 +182,14 @@ Target draw_target(const RandomFaults& process, const Scenario& scenario, sim::R
 
 const std::vector<std::string>& random_fault_kinds() {
     static const std::vector<std::string> kNames = [] {
-        std::vector<std::string> names;
-        for (const RandomKind& each : random_kinds()) names.emplace_back(each.name);
-        return names;
+        return sim::collect<std::string>(random_kinds(), &RandomKind::name);
     }();
     return kNames;
 }
 
 const std::vector<std::string>& random_moment_names() {
     static const std::vector<std::string> kNames = [] {
-        std::vector<std::string> names;
-        for (const RandomMoment& each : random_moments()) names.emplace_back(each.name);
-        return names;
+        return sim::collect<std::string>(random_moments(), &RandomMoment::name);
     }();
     return kNames;
 }

@@ -12,8 +12,7 @@ namespace assize::scenarios {
 
 std::optional<std::string> check_caveat_id(std::string_view id) {
     if (checkers::find_caveat(id)) return std::nullopt;
-    std::vector<std::string> ids;
-    for (const checkers::CaveatInfo* each : checkers::list_caveats()) ids.emplace_back(each->id);
+    const auto ids = sim::collect<std::string>(checkers::list_caveats(), &checkers::CaveatInfo::id);
     return fmt::format("there is no caveat '{}'{}; assize list caveats names all", id,
                        did_you_mean(id, ids));
 }

@@ -23,9 +23,7 @@ const std::vector<sim::LegendEntry>& event_kinds() {
 
 const std::vector<std::string>& names_of_event_kinds() {
     static const std::vector<std::string> kNames = [] {
-        std::vector<std::string> names;
-        for (const sim::LegendEntry& kind : event_kinds()) names.emplace_back(kind.name);
-        return names;
+        return sim::collect<std::string>(event_kinds(), &sim::LegendEntry::name);
     }();
     return kNames;
 }

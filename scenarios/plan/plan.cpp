@@ -94,10 +94,8 @@ bool has_transactions(const Plan& plan) {
 
 std::vector<std::string> subscribed_topics(const Plan& plan, const ConsumerPlan& consumer) {
     if (!consumer.membership || !consumer.membership->pattern) return consumer.topics;
-    std::vector<std::string> names;
-    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
-        names.push_back(topic.name);
-    }
+    const auto names =
+        sim::collect<std::string>(topics_ever(plan.topics, plan.faults), &TopicPlan::name);
     return model::group::names_matching(*consumer.membership->pattern, names);
 }
 

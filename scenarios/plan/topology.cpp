@@ -179,8 +179,7 @@ std::vector<std::string> names_of_zookeepers(std::int32_t zookeepers) {
 }
 
 std::vector<std::string> names_of_nodes(const model::ClusterConfig& cluster) {
-    std::vector<std::string> names;
-    for (const model::NodeConfig& node : cluster.nodes) names.push_back(node.name());
+    auto names = sim::collect<std::string>(cluster.nodes, &model::NodeConfig::name);
     std::ranges::move(names_of_zookeepers(cluster.zookeepers), std::back_inserter(names));
     return names;
 }
@@ -324,11 +323,8 @@ std::vector<std::string> names_of_racks(const Scenario& scenario) {
 }
 
 std::vector<std::string> names_of_topics(const Scenario& scenario) {
-    std::vector<std::string> names;
-    for (const TopicPlan& topic : topics_ever(scenario.topics, scenario.faults)) {
-        names.push_back(topic.name);
-    }
-    return names;
+    return sim::collect<std::string>(topics_ever(scenario.topics, scenario.faults),
+                                     &TopicPlan::name);
 }
 
 TopicPlan transactions_topic(const model::config::BrokerConfig& broker) {

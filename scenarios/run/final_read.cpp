@@ -76,8 +76,7 @@ void FinalRead::read(sim::Fiber& fiber, Spans spans) {
     model::client::Consumer consumer(
         fiber, world_.bootstrap(),
         reader_config(world_, model::config::IsolationLevel::kReadUncommitted));
-    std::vector<model::TopicPartition> partitions;
-    for (const auto& [partition, span] : spans) partitions.push_back(partition);
+    const std::vector<model::TopicPartition> partitions = sim::keys_of(spans);
     consumer.assign(partitions);
     for (const auto& [partition, span] : spans) {
         consumer.seek(partition, span.begin);

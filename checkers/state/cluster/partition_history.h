@@ -17,9 +17,7 @@
 namespace assize::checkers {
 
 inline std::vector<std::int32_t> numbers_of_brokers(const std::vector<model::BrokerId>& ids) {
-    std::vector<std::int32_t> numbers;
-    for (const model::BrokerId id : ids) numbers.push_back(id.value());
-    return numbers;
+    return sim::collect<std::int32_t>(ids, &model::BrokerId::value);
 }
 
 /// The events of a partition. As in a client, the partition is identified only by its name. The

@@ -28,9 +28,7 @@ using wire::ErrorCode;
 constexpr std::size_t kAdminInFlightMax = 1;
 
 std::vector<std::int32_t> on_the_wire(const std::vector<BrokerId>& brokers) {
-    std::vector<std::int32_t> ids;
-    for (const BrokerId broker : brokers) ids.push_back(broker.value());
-    return ids;
+    return sim::collect<std::int32_t>(brokers, &BrokerId::value);
 }
 
 std::vector<BrokerId> from_the_wire(const std::vector<std::int32_t>& ids) {

@@ -77,8 +77,7 @@ CommittedPositions::Queries CommittedPositions::without_position() const {
 }
 
 void CommittedPositions::answer(sim::Fiber& fiber, const Queries& questions) {
-    std::vector<TopicPartition> partitions;
-    for (const auto& [partition, version] : questions) partitions.push_back(partition);
+    const std::vector<TopicPartition> partitions = sim::keys_of(questions);
     const auto offsets = attempt(fiber, partitions, fiber.after(config_.request_timeout));
     if (!offsets) {
         failures_ += 1;

@@ -16,9 +16,7 @@ namespace assize::model::kraft {
 namespace {
 
 std::vector<std::int32_t> numbers(const std::vector<BrokerId>& ids) {
-    std::vector<std::int32_t> values;
-    for (const BrokerId id : ids) values.push_back(id.value());
-    return values;
+    return sim::collect<std::int32_t>(ids, &BrokerId::value);
 }
 
 std::vector<BrokerId> others(const Membership& node) {

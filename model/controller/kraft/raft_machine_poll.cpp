@@ -49,8 +49,7 @@ MonotonicInstant RaftMachine::poll_in(sim::Fiber& fiber, const Prospective& pros
 }
 
 void RaftMachine::emit_election_won(const VoteTally& tally, VoteKind kind) {
-    std::vector<std::int32_t> granted;
-    for (const BrokerId id : tally.granted()) granted.push_back(id.value());
+    auto granted = sim::collect<std::int32_t>(tally.granted(), &BrokerId::value);
     incarnation().emit(
         KraftElectionWon{.node = node_.self.id.value(),
                          .epoch = state_.epoch().value(),

@@ -39,9 +39,7 @@ const ReplicaKey& VoterSet::key_of(BrokerId id) const {
 }
 
 std::vector<BrokerId> VoterSet::ids() const {
-    std::vector<BrokerId> ids;
-    for (const ReplicaKey& voter : voters_) ids.push_back(voter.id);
-    return ids;
+    return sim::collect<BrokerId>(voters_, &ReplicaKey::id);
 }
 
 VoteTally::VoteTally(const VoterSet& voters, BrokerId self) : voters_(voters) {

@@ -4,6 +4,8 @@
 #include <string>
 #include <vector>
 
+#include "sim/containers.h"
+
 namespace assize::model::group {
 
 /// Returns the member ids in the order of the range and round-robin assignors: static members by
@@ -12,8 +14,7 @@ namespace assize::model::group {
 /// `members` is a map by member id of structs with an `instance_id`.
 template <class Members>
 std::vector<std::string> in_assignment_order(const Members& members) {
-    std::vector<std::string> ids;
-    for (const auto& [id, member] : members) ids.push_back(id);
+    std::vector<std::string> ids = sim::keys_of(members);
     std::ranges::sort(ids, [&](const std::string& left, const std::string& right) {
         const auto& left_instance = members.at(left).instance_id;
         const auto& right_instance = members.at(right).instance_id;

@@ -52,9 +52,7 @@ constexpr auto kFeatures = std::to_array<Feature>({
 }  // namespace
 
 std::vector<std::string_view> feature_names() {
-    std::vector<std::string_view> names;
-    for (const Feature& each : kFeatures) names.push_back(each.name);
-    return names;
+    return sim::collect<std::string_view>(kFeatures, &Feature::name);
 }
 
 Features draw_features(const FeatureChances& chances, Draws draws) {

@@ -148,9 +148,7 @@ void JavaConsumer::subscribe(sim::Fiber& fiber, const std::vector<std::string>& 
 }
 
 std::vector<model::TopicPartition> JavaConsumer::assignment() const {
-    std::vector<Partition> partitions;
-    for (const auto& each : owned_) partitions.push_back(each.first);
-    return partitions;
+    return sim::keys_of(owned_);
 }
 
 JavaConsumer::Result<std::vector<PartitionRecords>> JavaConsumer::poll(sim::Fiber& fiber,

@@ -129,8 +129,7 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     if (!of_safety.empty()) return explained({of_safety}, whole, of_clients, finding);
     if (!of_liveness.empty())
         return explained({of_liveness, stalled_in(of_clients)}, whole, of_clients, finding);
-    std::vector<std::string> names;
-    for (const auto& each : finding) names.push_back(each.first);
+    const std::vector<std::string> names = sim::keys_of(finding);
     return sim::Failure(fmt::format(
         "the model violates {}, but only the events inside its nodes show that to the checkers, "
         "and a real Kafka has no such events",

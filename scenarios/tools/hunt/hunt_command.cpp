@@ -107,8 +107,7 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (result.runs > 0 && runs_that_ended(result, kNoVerdict) == result.runs) {
         return {ExitCode::kBadInput, "no run has a verdict"};
     }
-    std::vector<std::string_view> missing;
-    for (const Probe& each : missing_probes(result)) missing.push_back(each.name);
+    const auto missing = sim::collect<std::string_view>(missing_probes(result), &Probe::name);
     if (demands.all_probes && !missing.empty()) {
         return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
     }

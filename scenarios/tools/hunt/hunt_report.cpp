@@ -288,8 +288,7 @@ private:
                 harmless.push_back(fmt::format("only {} faults ({})", kind, runs(alone.runs)));
                 continue;
             }
-            std::vector<std::string> advice;
-            for (const auto& [text, count] : alone.advice) advice.push_back(text);
+            std::vector<std::string> advice = sim::keys_of(alone.advice);
             sim::stable_sort(advice, std::greater(),
                              [&all = alone.advice](const auto& text) { return all.at(text); });
             document_.paragraph(fmt::format(

@@ -287,8 +287,7 @@ const ListKind kLists[] = {
 
 ExitCode run_list(const ListOptions& options, const CommonOptions& common) {
     const auto& [what, group] = options;
-    std::vector<std::string> names;
-    for (const ListKind& each : kLists) names.push_back(each.name);
+    const auto names = sim::collect<std::string>(kLists, &ListKind::name);
     if (what.empty()) {
         return print_error(ExitCode::kUsage,
                            fmt::format("name one of these lists: {}", fmt::join(names, ", ")));
@@ -300,8 +299,7 @@ ExitCode run_list(const ListOptions& options, const CommonOptions& common) {
     if (what != "scenarios" && !group.empty())
         return print_error(ExitCode::kUsage,
                            fmt::format("list {} takes no argument '{}'", what, group));
-    std::vector<std::string> groups;
-    for (const auto& each : kScenarioGroups) groups.emplace_back(each.first);
+    const std::vector<std::string> groups = sim::keys_of(kScenarioGroups);
     if (!group.empty() && std::ranges::count(groups, group) == 0)
         return print_error(ExitCode::kUsage, unknown_word("group", group, groups));
     if (what == "scenarios" && library_folder().empty()) {

@@ -365,8 +365,7 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
 }
 
 std::string timeline_suffixes() {
-    std::vector<std::string_view> suffixes;
-    for (const auto& [suffix, format] : kSuffixes) suffixes.push_back(suffix);
+    const std::vector<std::string_view> suffixes = sim::keys_of(kSuffixes);
     return fmt::format("{}", fmt::join(suffixes, ", "));
 }
 

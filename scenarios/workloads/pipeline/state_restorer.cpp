@@ -90,8 +90,7 @@ void StateRestorer::restore(sim::Fiber& fiber, const std::vector<model::TopicPar
     config.auto_offset_reset = model::config::AutoOffsetReset::kEarliest;
     config.request_timeout = 5_s;
     model::client::Consumer consumer(fiber, bootstrap_, config);
-    std::vector<model::TopicPartition> partitions;
-    for (const auto& [partition, end] : ends) partitions.push_back(partition);
+    const std::vector<model::TopicPartition> partitions = sim::keys_of(ends);
     consumer.assign(partitions);
     sim::MonotonicInstant ask_again = fiber.now() + kWaitForEnds;
     while (!ends.empty()) {

@@ -8,9 +8,7 @@
 namespace assize::model::client {
 
 std::vector<TopicPartition> OwnedPartitions::all() const {
-    std::vector<TopicPartition> partitions;
-    for (const auto& [partition, state] : assignment_.partitions) partitions.push_back(partition);
-    return partitions;
+    return sim::keys_of(assignment_.partitions);
 }
 
 void OwnedPartitions::assign(sim::Fiber& fiber, const MemberIdentity& member,

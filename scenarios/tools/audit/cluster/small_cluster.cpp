@@ -463,8 +463,7 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
         // The remaining errors are conflicts between keys. Their line numbers refer to the
         // generated scenario file, which the user has not seen. So report the errors without line
         // numbers.
-        std::vector<std::string> paths;
-        for (const Source& source : whole.sources) paths.push_back(source.path);
+        const auto paths = sim::collect<std::string>(whole.sources, &Source::path);
         std::vector<FileError> errors;
         for (const FileError& each : scenario.error()) {
             const FileError error{.path = fmt::format("{}", fmt::join(paths, ", ")),

@@ -11,6 +11,7 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/tools/audit/read/nodes.h"
 #include "scenarios/tools/audit/read/reader.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios::audit {
 
@@ -102,8 +103,7 @@ sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::s
 }
 
 FileError not_understood(const std::string& path, int line, std::string_view why) {
-    std::vector<std::string_view> names;
-    for (const Reader* reader : kReaders) names.push_back(reader->name);
+    const auto names = sim::collect<std::string_view>(kReaders, &Reader::name);
     return {path, line, line == 0 ? 0 : 1,
             fmt::format("{}; expected one of: {}", why, fmt::join(names, "; "))};
 }

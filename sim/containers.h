@@ -8,6 +8,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 namespace assize::sim {
@@ -76,10 +77,10 @@ constexpr bool contains(const Range& range, const Value& value) {
     return false;
 }
 
-/// Returns the keys of a map, in the map's order.
+/// Returns the keys of a map or of a list of pairs, in their order.
 template <class Map>
-std::vector<typename Map::key_type> keys_of(const Map& map) {
-    std::vector<typename Map::key_type> keys;
+auto keys_of(const Map& map) {
+    std::vector<std::decay_t<decltype(std::begin(map)->first)>> keys;
     for (const auto& each : map) keys.push_back(each.first);
     return keys;
 }

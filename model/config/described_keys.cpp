@@ -15,10 +15,6 @@ namespace {
 
 using Synonym = DescribedKey::Synonym;
 
-std::optional<std::string> text_of(const Settings& settings, std::string_view key) {
-    return sim::optional_at(settings, key);
-}
-
 std::optional<std::string> default_at(const BrokerSettings& broker, const KeyFacts* facts) {
     const auto text = facts ? default_of(broker.release, *facts) : std::nullopt;
     return text ? std::optional(std::string(*text)) : std::nullopt;
@@ -48,7 +44,7 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
     };
     for (const auto& [settings, source] : places_of(broker)) {
         for (const std::string_view name : Words(broker_synonyms(key))) {
-            add(name, text_of(*settings, name), source);
+            add(name, sim::optional_at(*settings, name), source);
         }
     }
     for (const std::string_view name : Words(broker_synonyms(key))) {
@@ -63,7 +59,8 @@ std::vector<Synonym> synonyms_of(std::string_view key, const BrokerSettings& bro
 std::optional<std::string> value_at_broker(std::string_view key, const BrokerSettings& broker) {
     const KeyFacts* facts = find_key(broker.release, Scope::kBroker, key);
     for (const auto& [settings, source] : places_of(broker)) {
-        if (auto text = text_of(*settings, key)) return facts ? canonical(*facts, *text) : *text;
+        if (auto text = sim::optional_at(*settings, key))
+            return facts ? canonical(*facts, *text) : *text;
     }
     return default_at(broker, facts);
 }
@@ -97,7 +94,7 @@ DescribedKey describe(const KeyFacts& facts, const Settings& own, Source source,
     if (!facts.broker_keys.empty()) {
         key.synonyms = synonyms_of(first_of(facts.broker_keys), broker);
     }
-    if (const auto text = text_of(own, facts.name)) {
+    if (const auto text = sim::optional_at(own, facts.name)) {
         key.value = canonical(facts, *text);
         key.synonyms.insert(key.synonyms.begin(),
                             Synonym{std::string(facts.name), key.value, source});
@@ -172,7 +169,7 @@ namespace {
 void inherit_setting(DescribedKey& key, const BrokerSettings& broker) {
     for (const auto& [settings, source] : places_of(broker)) {
         for (const std::string_view name : Words(key.facts->broker_keys)) {
-            const auto text = text_of(*settings, name);
+            const auto text = sim::optional_at(*settings, name);
             if (!text) continue;
             key.source = source;
             key.value = in_unit_of(key.name, name, canonical(*key.facts, *text));
@@ -191,7 +188,8 @@ std::vector<DescribedKey> describe_new_topic(const Settings& own, const BrokerSe
         if (key.source != Source::kTopic) {
             inherit_setting(key, broker);
         } else if (broker.release == Release::k4_4) {
-            key.value = text_of(own, key.name);  // The controller repeats the text of the request.
+            key.value =
+                sim::optional_at(own, key.name);  // The controller repeats the text of the request.
         }
     }
     return keys;

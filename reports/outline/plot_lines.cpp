@@ -13,10 +13,6 @@ bool is_plot_of_counts(std::string_view plot) {
 }
 
 // Returns the entry for `name`, creating it if needed. Memory is allocated only for a new name.
-template <class Entry>
-Entry& entry_named(std::map<std::string, Entry, std::less<>>& entries, std::string_view name) {
-    return sim::entry_named(entries, name);
-}
 
 }  // namespace
 
@@ -36,12 +32,13 @@ void PlotLines::on_event(const sim::Event& event) {
         // not part of the workload.
         const std::string_view name = trace_.name(event.emitter->process);
         if (client.group || name.starts_with("reader")) return;
-        on_read(entry_named(consumers_, name), name, delivered->partition, delivered->offset);
+        on_read(sim::entry_named(consumers_, name), name, delivered->partition, delivered->offset);
     } else if (const auto* processed = event.as<model::RecordProcessed>()) {
-        on_read(entry_named(groups_, processed->group), processed->group, processed->partition,
+        on_read(sim::entry_named(groups_, processed->group), processed->group, processed->partition,
                 processed->offset);
     } else if (const auto* input = event.as<model::RecordTransformed>()) {
-        on_read(entry_named(groups_, input->group), input->group, input->partition, input->offset);
+        on_read(sim::entry_named(groups_, input->group), input->group, input->partition,
+                input->offset);
     } else {
         on_position(event, client);
         on_replica(event);
@@ -115,22 +112,23 @@ void PlotLines::on_read(Reader& reader, std::string_view name, std::string_view 
 
 void PlotLines::on_position(const sim::Event& event, Client& client) {
     if (const auto* assigned = event.as<model::PartitionAssigned>()) {
-        client.group = &entry_named(groups_, assigned->group);
+        client.group = &sim::entry_named(groups_, assigned->group);
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         // Start measuring the partition's lag now, even if no record is read for a long time.
         const std::string_view name = trace_.name(event.emitter->process);
         if (name.starts_with("reader")) return;
-        Reader& reader = client.group ? *client.group : entry_named(consumers_, name);
+        Reader& reader = client.group ? *client.group : sim::entry_named(consumers_, name);
         const std::size_t place = place_of(set->partition);
         reader.read.emplace(place, set->position_after.value());
         if (client.group) reader.committed.emplace(place, set->position_after.value());
     } else if (const auto* commit = event.as<model::OffsetCommitted>()) {
-        entry_named(groups_, commit->group).committed[place_of(commit->partition)] = commit->offset;
+        sim::entry_named(groups_, commit->group).committed[place_of(commit->partition)] =
+            commit->offset;
     } else if (const auto* pending = event.as<model::OffsetPending>()) {
-        Reader& group = entry_named(groups_, pending->group);
+        Reader& group = sim::entry_named(groups_, pending->group);
         group.pending[pending->producer_id][place_of(pending->partition)] = pending->offset;
     } else if (const auto* decided = event.as<model::PendingOffsetsDecided>()) {
-        Reader& group = entry_named(groups_, decided->group);
+        Reader& group = sim::entry_named(groups_, decided->group);
         const auto offsets = group.pending.extract(decided->producer_id);
         if (offsets.empty() || !decided->commit) return;
         for (const auto& [place, offset] : offsets.mapped()) group.committed[place] = offset;

@@ -29,12 +29,6 @@ sim::Duration middle_of_bucket(std::size_t bucket) {
 
 constexpr std::size_t kSampledSendsMost = 65'536;
 
-/// Returns the map entry for `name`. Allocates a string only if the name is new.
-template <class Map>
-typename Map::mapped_type& flow_entry(Map& map, std::string_view name) {
-    return sim::entry_named(map, name);
-}
-
 }  // namespace
 
 void DurationCounts::add(sim::Duration duration, std::int64_t times) {
@@ -158,12 +152,12 @@ void Flow::on_event(const Events& event) {
         const auto send = parse_send_value(invoked->value);
         if (!send) return;
         const auto last = static_cast<std::uint64_t>(send->number + event.count - 1);
-        flow_entry(samples_, send->producer).add(send->number, last, event.at);
+        sim::entry_named(samples_, send->producer).add(send->number, last, event.at);
     } else if (const auto* ended = event.as<model::SendEnded>()) {
         if (ended->outcome != model::SendOutcome::kOk) return;
         acknowledged_ = {acknowledged_.records + event.count, event.at};
         if (!ended->offset) return;
-        std::int64_t& end = flow_entry(ends_, ended->partition);
+        std::int64_t& end = sim::entry_named(ends_, ended->partition);
         end = std::max(end, *ended->offset + event.count);
     } else if (const auto* delivered = event.as<model::RecordDelivered>()) {
         const Client& client = client_of(event.emitter->process);
@@ -193,7 +187,7 @@ Flow::Reader& Flow::reader_of(const ConsumerSetup& consumer) {
 template <class Fact>
 void Flow::on_read(Reader* reader, const Fact& fact, sim::Instant at) {
     if (!reader) return;
-    std::int64_t& next = flow_entry(reader->next, fact.partition);
+    std::int64_t& next = sim::entry_named(reader->next, fact.partition);
     if (fact.offset < next) return;
     next = fact.offset + 1;
     reader->progress = {reader->progress.records + 1, at};

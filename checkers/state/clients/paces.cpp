@@ -2,16 +2,6 @@
 
 namespace assize::checkers {
 
-namespace {
-
-/// Returns the entry for `name`, adding it if necessary. Copies the name only for a new entry.
-template <class Map>
-typename Map::mapped_type& entry_named(Map& map, std::string_view name) {
-    return sim::entry_named(map, name);
-}
-
-}  // namespace
-
 void Paces::Pace::add(sim::Instant at, std::int64_t count) {
     if (records == 0) first = at;
     records += count;
@@ -26,7 +16,7 @@ std::optional<sim::Duration> Paces::Pace::interval() const {
 
 void Paces::on_event(const Events& event) {
     if (const auto* invoked = event.as<model::SendInvoked>()) {
-        entry_named(topics_, invoked->topic).add(event.at, event.count);
+        sim::entry_named(topics_, invoked->topic).add(event.at, event.count);
     } else if (const auto* processed = event.as<model::RecordProcessed>()) {
         on_processed(*processed, event);
     } else if (const auto* transformed = event.as<model::RecordTransformed>()) {
@@ -39,10 +29,10 @@ void Paces::on_event(const Events& event) {
 
 template <class Fact>
 void Paces::on_processed(const Fact& fact, const sim::Event& event) {
-    std::int64_t& next = entry_named(entry_named(next_, fact.group), fact.partition);
+    std::int64_t& next = sim::entry_named(sim::entry_named(next_, fact.group), fact.partition);
     if (!event.emitter || fact.offset < next) return;
     next = fact.offset + 1;
-    entry_named(members_, trace_.name(event.emitter->process)).add(event.at, 1);
+    sim::entry_named(members_, trace_.name(event.emitter->process)).add(event.at, 1);
 }
 
 Paces::Pace Paces::pace_in(const ByName<Pace>& paces, std::string_view name) {

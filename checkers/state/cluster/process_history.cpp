@@ -33,12 +33,6 @@ std::optional<sim::HostId> faulty_host_in(const ProcessHistory::Events& event) {
     return std::nullopt;
 }
 
-/// Returns the value of a key, or an empty value if the key is missing.
-template <class Map, class Key>
-const typename Map::mapped_type& found_or_empty(const Map& map, const Key& key) {
-    return sim::value_or_empty(map, key);
-}
-
 }  // namespace
 
 // --- Events --------------------------------------------------------------------------------
@@ -179,15 +173,15 @@ bool ProcessHistory::Process::has_connected_between(sim::EventId from, sim::Even
 }
 
 const ProcessHistory::Process& ProcessHistory::find(std::string_view name) const {
-    return found_or_empty(by_name_, name);
+    return sim::value_or_empty(by_name_, name);
 }
 
 const ProcessHistory::Node& ProcessHistory::node(model::BrokerId id) const {
-    return found_or_empty(nodes_, id);
+    return sim::value_or_empty(nodes_, id);
 }
 
 const ProcessHistory::Node& ProcessHistory::zookeeper(std::int32_t id) const {
-    return found_or_empty(zookeepers_, id);
+    return sim::value_or_empty(zookeepers_, id);
 }
 
 std::vector<model::BrokerId> ProcessHistory::wiped_by(sim::EventId event) const {

@@ -299,7 +299,8 @@ ExitCode run_list(const ListOptions& options, const CommonOptions& common) {
     if (what != "scenarios" && !group.empty())
         return print_error(ExitCode::kUsage,
                            fmt::format("list {} takes no argument '{}'", what, group));
-    const std::vector<std::string> groups = sim::keys_of(kScenarioGroups);
+    std::vector<std::string> groups;
+    for (const auto& each : kScenarioGroups) groups.emplace_back(each.first);
     if (!group.empty() && std::ranges::count(groups, group) == 0)
         return print_error(ExitCode::kUsage, unknown_word("group", group, groups));
     if (what == "scenarios" && library_folder().empty()) {

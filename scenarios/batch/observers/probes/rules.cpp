@@ -32,16 +32,12 @@ constexpr Rule rule(std::string_view name, std::string_view meaning) {
     return rule<F>(name, meaning, [](const F&) { return true; });
 }
 
-bool has(const std::vector<std::int32_t>& brokers, std::int32_t broker) {
-    return std::ranges::find(brokers, broker) != brokers.end();
-}
-
 bool is_elected_from_elr(const model::PartitionChanged& fact, const sim::Event& event,
                          const ProbeState& probe_state) {
     const auto name = subject_of(event, "leader_epoch");
     if (!fact.leader_elected || fact.unclean || !fact.leader || !name) return false;
     const ProbeState::Partition& before = probe_state.partitions.at(*name);
-    return has(before.elr, *fact.leader) && !has(before.isr, *fact.leader);
+    return sim::contains(before.elr, *fact.leader) && !sim::contains(before.isr, *fact.leader);
 }
 
 /// The errors that a member gets after its group has replaced or removed it.

@@ -49,7 +49,7 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
             if (result.rows[row].cells[harm].runs == 0) continue;
             const RowRuns::Job job{RowRuns::kUnchanged, row,
                                    clearest_run(runs.unchanged(row), harm)};
-            const auto* same = sim::find_by(chosen_, job, &Example::job);
+            auto* same = sim::find_by(chosen_, job, &Example::job);
             Example& example = same ? *same : chosen_.emplace_back(Example{job, {}});
             example.harms.push_back(harm);
         }

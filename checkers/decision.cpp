@@ -99,7 +99,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         CHECKER_ASSERT(violation.cases >= 0, "no number of cases is negative");
         has_unexplained |= judged.guarantee.is_promised() && !judged.cause;
         verdict.cases += violation.cases;
-        if (judged.cause && std::ranges::count(verdict.caveats, judged.cause->caveat) == 0) {
+        if (judged.cause && !sim::contains(verdict.caveats, judged.cause->caveat)) {
             verdict.caveats.push_back(judged.cause->caveat);
         }
         if (worst && judged.severity < worst->severity) return;

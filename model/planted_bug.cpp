@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/containers.h"
 #include "sim/invariant.h"
 
 namespace assize::model {
@@ -215,8 +216,8 @@ BugScope scope_of(PlantedBug bug) {
         kStrayLogOfRecreatedTopic, kSnapshotNotSynced,          kSnapshotIdOffByOne};
     constexpr std::array kOfZooKeeper{kNoControllerEpochFencing, kNoBrokerEpochs, kStaleZkVersion,
                                       kResignKeepsControllerZnode, kAckNewleaderBeforeSync};
-    if (std::ranges::count(kOfKraft, bug) > 0) return BugScope::kKraft;
-    return std::ranges::count(kOfZooKeeper, bug) > 0 ? BugScope::kZooKeeper : BugScope::kAnyCluster;
+    if (sim::contains(kOfKraft, bug)) return BugScope::kKraft;
+    return sim::contains(kOfZooKeeper, bug) ? BugScope::kZooKeeper : BugScope::kAnyCluster;
 }
 
 std::span<const PlantedBug> all_planted_bugs() {

@@ -50,7 +50,7 @@ Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given
     if (equals == std::string_view::npos) return ReadError{at_key, "expected key=value"};
     const std::string_view key = without_space(line.substr(0, equals));
     const std::string_view value = without_space(line.substr(equals + 1));
-    if (std::ranges::find(kKeys, key) == kKeys.end()) {
+    if (!sim::contains(kKeys, key)) {
         const auto meant = sim::one_edit_from(key, kKeys);
         if (!meant) return {};
         return ReadError{at_key, fmt::format("unknown key '{}' (did you mean {}?)", key, *meant)};

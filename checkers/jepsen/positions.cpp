@@ -110,7 +110,7 @@ private:
         const KeyId key = logs_.history().key_of(to.message);
         if (const Position* before = last_.find(key)) {
             const std::int64_t distance = delta(*before, to);
-            if (distance != 1 && std::ranges::find(exempt, key) == exempt.end()) {
+            if (distance != 1 && !sim::contains(exempt, key)) {
                 findings_.add(distance > 1 ? skip : back,
                               [&] { return anomaly_of(logs_, *before, to); });
             }

@@ -136,7 +136,7 @@ std::vector<std::string> secure_listener_names(const config::Settings& settings)
         std::string name =
             ListenerKeys::in_capitals(config::trimmed(entry.substr(0, entry.find(':'))));
         if (name.empty() || name == keys.controller_listener()) return;
-        if (std::ranges::count(names, name) == 0) names.push_back(std::move(name));
+        if (!sim::contains(names, name)) names.push_back(std::move(name));
     };
     add(keys.value_of("inter.broker.listener.name"));
     if (names.empty()) add(keys.value_of("security.inter.broker.protocol"));

@@ -52,9 +52,8 @@ Consumer::~Consumer() = default;
 void Consumer::assign(const std::vector<TopicPartition>& partitions) {
     INVARIANT(!group_ || !group_->is_subscribed(), "a consumer subscribes, or is given partitions");
     auto& assigned = assignment_.partitions;
-    std::erase_if(assigned, [&](const auto& entry) {
-        return std::ranges::find(partitions, entry.first) == partitions.end();
-    });
+    std::erase_if(assigned,
+                  [&](const auto& entry) { return !sim::contains(partitions, entry.first); });
     for (const TopicPartition& partition : partitions) {
         if (assigned.contains(partition)) continue;
         PartitionState& state = assignment_.add(partition, metadata_);

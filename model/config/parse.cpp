@@ -270,7 +270,7 @@ sim::Result<C, ConfigError> parse_onto(C config, const Settings& settings, Unkno
     std::vector<const KeyFacts*> given;
     for (const auto& setting : canonical) given.push_back(find_key(kScope<C>, setting.first));
     for (const Key<C>& key : keys<C>()) {  // In this order the finer unit wins.
-        if (std::ranges::find(given, key.facts) == given.end()) continue;
+        if (!sim::contains(given, key.facts)) continue;
         const std::string& text = canonical.find(key.facts->name)->second;
         if (!key.read(config, text, key.format())) {
             return sim::Failure(bad_value(*key.facts, text));

@@ -49,7 +49,7 @@ bool is_match(std::string_view text) {
         std::string_view("client_source_address"), std::string_view("client_source_port")};
     const auto equals = text.find('=');
     return equals != std::string_view::npos && equals + 1 < text.size() &&
-           std::ranges::find(kNames, config::trimmed(text.substr(0, equals))) != kNames.end();
+           sim::contains(kNames, config::trimmed(text.substr(0, equals)));
 }
 
 Decision<void> check_client_metrics(const std::string& name, const Settings& settings) {

@@ -137,7 +137,7 @@ public:
              ++step) {
             const UsableBroker& broker = brokers_[(leader + 1 + step % (size - 1)) % size];
             if (used_racks.contains(broker.rack) && used_racks != racks_) continue;
-            if (std::ranges::count(replicas, broker.id) > 0) continue;
+            if (sim::contains(replicas, broker.id)) continue;
             replicas.push_back(broker.id);
             used_racks.insert(broker.rack);
         }

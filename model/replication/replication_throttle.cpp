@@ -30,7 +30,7 @@ bool ReplicationQuota::is_exceeded(sim::MonotonicInstant now) {
 
 void ReplicationThrottle::set_replicas(const std::string& topic,
                                        const std::vector<std::string>& replicas, BrokerId self) {
-    if (std::ranges::find(replicas, "*") != replicas.end()) {
+    if (sim::contains(replicas, "*")) {
         topics_.insert_or_assign(topic, std::nullopt);
         return;
     }

@@ -120,7 +120,7 @@ struct Handshake {
 
     std::uint8_t versions() const {
         const auto bit = [&](std::string_view name, std::uint8_t value) {
-            return std::ranges::count(options.enabled_protocols, name) > 0 ? value : 0;
+            return sim::contains(options.enabled_protocols, name) ? value : 0;
         };
         return static_cast<std::uint8_t>(bit("TLSv1.2", kTls12) | bit("TLSv1.3", kTls13));
     }
@@ -180,7 +180,7 @@ struct Handshake {
 
     std::optional<TlsError> objection_to(const Certificate& peer, sim::WallInstant now) const {
         if (!options.credentials ||
-            std::ranges::count(options.credentials->trusted_issuers, peer.issuer) == 0) {
+            !sim::contains(options.credentials->trusted_issuers, peer.issuer)) {
             return TlsError::kCertificateUntrusted;
         }
         if (now < peer.not_before) return TlsError::kCertificateNotYetValid;

@@ -93,7 +93,7 @@ bool AclSet::operator==(const AclSet& other) const {
 }
 
 bool StandardAuthorizer::is_super_user(std::string_view principal) const {
-    return std::ranges::find(super_users, principal) != super_users.end();
+    return sim::contains(super_users, principal);
 }
 
 bool StandardAuthorizer::authorize(const AclSet& acls, const Action& action) const {

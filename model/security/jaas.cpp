@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "model/config/key_text.h"
+#include "sim/containers.h"
 
 namespace assize::model::security {
 
@@ -83,7 +84,7 @@ sim::Result<Jaas, std::string> Jaas::parse(std::string_view text) {
     if (!module) return tokens.expected("the class of a login module");
     Jaas jaas{.module = *module, .flag = config::lowered(tokens.word().value_or(""))};
     const std::string_view flags[] = {"required", "requisite", "sufficient", "optional"};
-    if (std::ranges::count(flags, jaas.flag) == 0) return tokens.expected("`required`");
+    if (!sim::contains(flags, jaas.flag)) return tokens.expected("`required`");
     while (!tokens.take(';')) {
         if (tokens.at_end()) return tokens.expected("the final `;`, or a continued line,");
         const auto name = tokens.word();

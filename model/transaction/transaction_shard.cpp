@@ -164,7 +164,7 @@ std::vector<wire::ListTransactionsResponse::TransactionState> TransactionShard::
     const RE2 pattern(request.transactional_id_pattern.value_or(""), RE2::Quiet);
     const bool has_pattern = !request.transactional_id_pattern.value_or("").empty();
     const auto passes = [](const auto& filter, const auto& value) {
-        return filter.empty() || std::ranges::find(filter, value) != filter.end();
+        return filter.empty() || sim::contains(filter, value);
     };
     std::vector<wire::ListTransactionsResponse::TransactionState> listed;
     for (const auto& [id, transaction] : transactions_) {

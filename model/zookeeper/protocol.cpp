@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/containers.h"
+
 namespace assize::model::zookeeper {
 
 std::string_view to_string(OpCode op) {
@@ -151,7 +153,7 @@ bool is_valid_path(std::string_view path) {
 }
 
 bool is_reserved_path(std::string_view path) {
-    return std::ranges::find(kReservedPaths, path) != kReservedPaths.end();
+    return sim::contains(kReservedPaths, path);
 }
 
 }  // namespace assize::model::zookeeper

@@ -102,8 +102,8 @@ struct CauseSources {
 
     bool is_needed_fault(std::size_t index) const {
         return needed_faults && log.is<model::FaultBegan>(index) &&
-               std::ranges::count(*needed_faults,
-                                  log.number(index, &model::FaultBegan::fault).value_or(-1)) > 0;
+               sim::contains(*needed_faults,
+                             log.number(index, &model::FaultBegan::fault).value_or(-1));
     }
 };
 
@@ -189,7 +189,7 @@ void connect_faults(CauseGraph& graph, const std::vector<std::size_t>& shown,
         bool has_arrow = false;
         for (std::size_t n = fault + 1; n < shown.size(); ++n) {
             CauseGraph::Node& node = graph.nodes[n];
-            has_arrow = has_arrow || std::ranges::count(node.parents, fault) > 0;
+            has_arrow = has_arrow || sim::contains(node.parents, fault);
             for (const FaultEffect& effect : sources.effects) {
                 if (effect.fault != shown[fault] || effect.event != shown[n]) continue;
                 if (effect.verb.empty()) continue;

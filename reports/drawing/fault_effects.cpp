@@ -74,9 +74,7 @@ private:
         return log_.number(index, &model::FaultBegan::fault) ==
                log_.number(fault_, &model::FaultBegan::fault);
     }
-    bool is_target(std::string_view process) const {
-        return std::ranges::find(targets_, process) != targets_.end();
-    }
+    bool is_target(std::string_view process) const { return sim::contains(targets_, process); }
 
     // If the event installs a network rule for this fault, records the rule. A network rule tells
     // the simulated network to disturb certain traffic. The trace has these events directly after
@@ -118,7 +116,7 @@ private:
         const bool is_affected =
             area_ == "operator" ? process == "operator" : area_ != "network" && is_target(process);
         if (is_affected && effects_.empty()) effects_.push_back({fault_, index, ""});
-        const bool is_direct = std::ranges::count(kDirectEffects, std::pair(area_, kind)) > 0 &&
+        const bool is_direct = sim::contains(kDirectEffects, std::pair(area_, kind)) &&
                                rules_.empty() &&
                                (targets_.empty() || is_target(describer_.who(index)));
         if (is_direct || (kind == model::OperatorAnswered::kName && has_same_number(index)))
@@ -211,8 +209,7 @@ private:
                 log_.numbers(index, &model::IsrChangeProposed::proposed).value_or(none);
             for (const std::int64_t id :
                  log_.numbers(index, &model::IsrChangeProposed::isr).value_or(none)) {
-                if (std::ranges::count(proposed, id) == 0)
-                    awaited.push_back(describer_.node_name(id));
+                if (!sim::contains(proposed, id)) awaited.push_back(describer_.node_name(id));
             }
         } else if (kind == model::TransactionStateChanged::kName &&
                    has_reason(model::kTransactionTimeoutReason)) {

@@ -36,7 +36,7 @@ bool is_about_internal_topic(const sim::Event& event, const sim::Trace& trace) {
 }  // namespace
 
 void LiveTimeline::on_event(const sim::Event& event) {
-    if (std::ranges::count(kLiveKinds, event.kind.name) == 0) return;
+    if (!sim::contains(kLiveKinds, event.kind.name)) return;
     now_ = event.at.since_origin().nanoseconds();
     if (const auto* began = event.as<model::FaultBegan>()) {
         const SpanKey key{"fault", std::to_string(began->fault)};

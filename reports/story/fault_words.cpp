@@ -102,7 +102,7 @@ std::string with_list_in_words(const std::string& text, const StoryEvents::Fault
     std::istringstream words(text);
     std::vector<std::string> names{std::istream_iterator<std::string>(words), {}};
     const auto is_target = [&](const std::string& name) {
-        return std::ranges::count(fault.targets, name) > 0 ||
+        return sim::contains(fault.targets, name) ||
                name.find_first_not_of("0123456789") == name.npos;
     };
     if (names.empty() || !std::ranges::all_of(names, is_target)) return text;

@@ -160,7 +160,7 @@ Document run_document(const RunSummary& run, const EventLog& log) {
     if (run.determinism == Determinism::kChecked)
         document.paragraph("A second run had the same trace, so this run is deterministic.");
     if (!run.folder.empty()) {
-        const bool has_report = std::ranges::count(run.files, "report.html") > 0;
+        const bool has_report = sim::contains(run.files, "report.html");
         document.code(has_report ? "Report" : "Files",
                       run.folder + (has_report ? "/report.html" : "/"));
     }

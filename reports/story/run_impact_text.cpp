@@ -167,7 +167,7 @@ private:
                             clients.size() > 2 ? count_of(std::ssize(clients), "client")
                                                : listed({clients.begin(), clients.end()}),
                             first.error, first.cause.empty() ? "" : ", because ", first.cause);
-            if (std::ranges::count(clauses, clause) == 0) clauses.push_back(clause);
+            if (!sim::contains(clauses, clause)) clauses.push_back(clause);
         }
         for (std::size_t i = 0; i < std::min(clauses.size(), kOfOneKindMost); ++i) add(clauses[i]);
         add_rest(clauses.size(), kOfOneKindMost, "more error");

@@ -62,7 +62,7 @@ private:
     std::vector<std::size_t> witnessed(std::initializer_list<std::string_view> kinds) const {
         std::vector<std::size_t> found;
         for (const auto& [event, role] : events_.witness) {
-            if (std::ranges::count(kinds, events_.log.kind_of(event)) > 0) found.push_back(event);
+            if (sim::contains(kinds, events_.log.kind_of(event))) found.push_back(event);
         }
         return found;
     }
@@ -80,8 +80,7 @@ private:
             return 1 +
                    std::ranges::find_if(story_.steps,
                                         [&](const StoryStep& step) {
-                                            return std::ranges::count(step.events,
-                                                                      events_.log[each].id) > 0;
+                                            return sim::contains(step.events, events_.log[each].id);
                                         }) -
                    story_.steps.begin();
         };

@@ -86,7 +86,7 @@ private:
         for (const Fault& each : events_.faults) {
             const bool is_active = each.began < event && event < each.ended.value_or(event + 1);
             if (each.stops_targets && is_active &&
-                std::ranges::count(each.targets, events_.log.process_of(event)) > 0)
+                sim::contains(each.targets, events_.log.process_of(event)))
                 found = &each;
         }
         return found;
@@ -283,7 +283,7 @@ private:
         }
         sim::stable_sort(faults, {}, [&, start = from](const Fault* fault) {
             const bool is_involved = std::ranges::any_of(candidates_, [&](const Candidate& each) {
-                return std::ranges::count(fault->targets, each.step.process) > 0;
+                return sim::contains(fault->targets, each.step.process);
             });
             const std::int64_t since_end = fault->ended ? start - events_.time(*fault->ended) : 0;
             return std::pair(std::max<std::int64_t>(since_end, 0), !is_involved);
@@ -298,7 +298,7 @@ private:
         const std::int64_t end = window().second;
         std::map<std::int64_t, const Fault*> by_number;
         for (const Fault& each : events_.faults) {
-            if (std::ranges::count(*run_.needed_faults, each.number) == 0) continue;
+            if (!sim::contains(*run_.needed_faults, each.number)) continue;
             if (!by_number.contains(each.number) || events_.time(each.began) <= end)
                 by_number[each.number] = &each;
         }

@@ -24,7 +24,7 @@ using Sentences = std::vector<std::string>;
 
 void add_sentence(Sentences& all, std::string_view clause) {
     const std::string sentence = as_sentence(clause);
-    if (!sentence.empty() && std::ranges::count(all, sentence) == 0) all.push_back(sentence);
+    if (!sentence.empty() && !sim::contains(all, sentence)) all.push_back(sentence);
 }
 
 /// Returns the client that a quota throttled the longest, if this throttling can explain the
@@ -298,7 +298,7 @@ std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Head
     for (const checkers::Advice& advice : verdict.advice) {
         std::vector<std::string> where;
         for (const checkers::Advice& each : verdict.advice) {
-            if (change(each) == change(advice) && std::ranges::count(where, each.where) == 0)
+            if (change(each) == change(advice) && !sim::contains(where, each.where))
                 where.push_back(each.where);
         }
         add_sentence(all, fmt::format("{} Cost: {}", change_in_words(advice, where), advice.cost));

@@ -92,8 +92,7 @@ private:
         if (state.is_down) return {"down", Look::kDown};
         if (state.is_paused) return {"frozen", Look::kDown};
         if (state.broker >= 0) {
-            if (std::ranges::count(isr_, state.broker) > 0)
-                return {"in-sync follower", Look::kFollower};
+            if (sim::contains(isr_, state.broker)) return {"in-sync follower", Look::kFollower};
             return {"follower, not in the ISR", Look::kNeutral};
         }
         if (state.role.empty()) return {"running", Look::kNeutral};

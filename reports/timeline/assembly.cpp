@@ -279,7 +279,7 @@ std::string Assembly::note_of(const RowParts& row) const {
         if (part->alike > 1) {
             const auto until = milliseconds(sources_.log[part->last_alike].at);
             const auto times = fmt::format("{} times, until {} ms", grouped(part->alike), until);
-            if (std::ranges::count(said, times) == 0) said.push_back(times);
+            if (!sim::contains(said, times)) said.push_back(times);
         }
         said.push_back(sources_.starts.remark_on(part->index));
         said.push_back(remark_on_reassignment(sources_.log, part->index));

@@ -81,13 +81,13 @@ bool is_group_api(std::string_view api) {
     constexpr std::string_view kApis[] = {
         "JoinGroup",   "SyncGroup",    "Heartbeat",      "LeaveGroup", "ConsumerGroupHeartbeat",
         "OffsetFetch", "OffsetCommit", "TxnOffsetCommit"};
-    return std::ranges::find(kApis, api) != std::end(kApis);
+    return sim::contains(kApis, api);
 }
 
 bool is_transaction_api(std::string_view api) {
     constexpr std::string_view kApis[] = {"InitProducerId", "AddPartitionsToTxn", "AddOffsetsToTxn",
                                           "EndTxn"};
-    return std::ranges::find(kApis, api) != std::end(kApis);
+    return sim::contains(kApis, api);
 }
 
 }  // namespace assize::reports

@@ -88,7 +88,7 @@ bool FailedStarts::is_end_without_effect(std::size_t index) const {
     const std::vector<std::string_view> targets = targets_of(log_, index);
     for (std::size_t i = index + 1; i < log_.size() && log_[i].at == log_[index].at; ++i) {
         if (!log_.is<sim::ProcessStarted>(i)) continue;
-        if (std::ranges::find(targets, log_.process_of(i)) == targets.end()) continue;
+        if (!sim::contains(targets, log_.process_of(i))) continue;
         const Series* series = series_at(i);
         if (!series || series->kind != Kind::kNoAttempt) return false;
     }

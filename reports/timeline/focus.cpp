@@ -104,7 +104,7 @@ void Focus::add(const checkers::SubjectRange& range) {
 }
 
 void Focus::add_partition(const std::string& partition) {
-    if (std::ranges::find(partitions_, partition) == partitions_.end()) {
+    if (!sim::contains(partitions_, partition)) {
         partitions_.push_back(partition);
     }
 }
@@ -151,7 +151,7 @@ void Focus::add_partition_that_changed_most() {
 
 bool Focus::is_about_partition(std::size_t index) const {
     const auto is_in_focus = [&](std::string_view name) {
-        return std::ranges::find(partitions_, name) != partitions_.end();
+        return sim::contains(partitions_, name);
     };
     for (const EventLog::Subject& subject : log_.subjects_of(index)) {
         if (is_in_focus(log_.text(subject.name))) return true;
@@ -161,7 +161,7 @@ bool Focus::is_about_partition(std::size_t index) const {
 }
 
 bool Focus::has_group(std::string_view group) const {
-    return is_about_all_ || std::ranges::find(groups_, group) != groups_.end();
+    return is_about_all_ || sim::contains(groups_, group);
 }
 
 // Returns true if the event is about a group in focus. Group events name the group in a field,
@@ -175,8 +175,7 @@ bool Focus::is_about_group(std::size_t index) const {
 
 bool Focus::has_transaction(std::string_view transactional_id) const {
     if (transactional_id.empty()) return false;
-    return is_about_all_ ||
-           std::ranges::find(transactional_ids_, transactional_id) != transactional_ids_.end();
+    return is_about_all_ || sim::contains(transactional_ids_, transactional_id);
 }
 
 bool Focus::is_about_transaction(std::size_t index) const {

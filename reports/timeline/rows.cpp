@@ -64,7 +64,7 @@ private:
                        sim::ProcessResumed, sim::HostLostPower, sim::WallClockJumped,
                        sim::HostWiped, sim::WallDriftChanged, model::BrokerStateChanged>(
                    other.index) &&
-               std::ranges::count(targets_of(log_, fault.index), lanes_.of(other.index)) > 0;
+               sim::contains(targets_of(log_, fault.index), lanes_.of(other.index));
     }
 
     const EventLog& log_;

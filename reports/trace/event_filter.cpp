@@ -42,7 +42,7 @@ private:
     }
 
     static bool contains(const std::vector<EventLog::Name>& names, EventLog::Name name) {
-        return std::ranges::find(names, name) != names.end();
+        return sim::contains(names, name);
     }
 
     bool is_about(std::size_t index) const {

@@ -142,7 +142,7 @@ private:
             const bool is_added = is_wanted();
             if (is_added) log_.add(event);
             for (auto& [field, text] : fields) {
-                const bool counts = std::ranges::count(run.counting, field.name) > 0;
+                const bool counts = sim::contains(run.counting, field.name);
                 if (counts && field.value.type == Type::kNumber) add_one(field.value.number);
                 if (counts && field.value.type == Type::kText) {
                     sim::count_up(text);

@@ -22,7 +22,7 @@ public:
         const auto* phase = event.as<model::PhaseBegan>();
         if (phase && phase->phase == model::Phase::kFaults) is_warm_ = true;
         kind_ = event.kind.name;
-        if (is_warm_ && std::ranges::count(kEventsWithClientErrors, kind_) > 0)
+        if (is_warm_ && sim::contains(kEventsWithClientErrors, kind_))
             event.kind.read_fields(event.fact, *this);
     }
 

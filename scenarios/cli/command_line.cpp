@@ -153,7 +153,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
     std::vector<const char*> words(argv, own_end);
     if (words.size() > 1 && words[1] == std::string_view("help")) {
         words.erase(words.begin() + 1);
-        if (words.size() == 1 || std::ranges::count(command_names(line), words[1]) > 0)
+        if (words.size() == 1 || sim::contains(command_names(line), words[1]))
             words.push_back("--help");
     }
     try {

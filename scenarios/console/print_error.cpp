@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "scenarios/plan/suggest.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios {
 
@@ -26,7 +27,7 @@ ExitCode print_error_lines(ExitCode code, std::string_view whys) {
 
 std::optional<std::string> check_choice(std::string_view option, const std::string& value,
                                         const std::vector<std::string>& choices) {
-    if (std::ranges::count(choices, value) > 0) return std::nullopt;
+    if (sim::contains(choices, value)) return std::nullopt;
     return fmt::format("{} is '{}'{}; it is one of {}", option, value, did_you_mean(value, choices),
                        fmt::join(choices, ", "));
 }

@@ -50,7 +50,7 @@ auto restoring_acls(const Plan& plan, const Bindings& changed) {
     Bindings created;
     Bindings deleted;
     for (const auto& acl : changed) {
-        (std::ranges::count(at_start, acl) > 0 ? created : deleted).push_back(acl);
+        (sim::contains(at_start, acl) ? created : deleted).push_back(acl);
     }
     return changing_acls(std::move(created), std::move(deleted));
 }
@@ -73,7 +73,7 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
             // `hits` counts the ACLs that the fault has deleted. The response "not found" does not
             // prove that nothing was deleted, because an earlier attempt of this request may have
             // succeeded. So lower the count only if the ACL was also missing when the run started.
-            if (!*existed && std::ranges::count(at_start, acl) == 0) *hits -= 1;
+            if (!*existed && !sim::contains(at_start, acl)) *hits -= 1;
         }
         return Effect::Answer{};
     };

@@ -20,7 +20,7 @@ using fault::api_names;
 struct ApiCodec : NameCodec<api_names> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
-        if (text && std::ranges::find(api_names(), *text) != api_names().end()) return *text;
+        if (text && sim::contains(api_names(), *text)) return *text;
         return context.expect(value, "one of Kafka's requests, such as \"Produce\"",
                               text ? did_you_mean(*text, api_names()) : "");
     }

@@ -160,7 +160,7 @@ void validate_name(ParseContext& context, const Entry& entry, const NodeScenario
     const std::vector<std::string> names = context.is_plan()
                                                ? names_of_zookeepers(cluster.zookeepers)
                                                : names_of_nodes(cluster_of(counted));
-    if (std::ranges::find(names, entry.key) != names.end()) return;
+    if (sim::contains(names, entry.key)) return;
     context.refuse(entry.location, fmt::format("there is no node '{}'; there are {}", entry.key,
                                                fmt::join(names, ", ")));
 }

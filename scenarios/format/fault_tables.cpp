@@ -68,7 +68,7 @@ WordList kafka_api_names() {
 struct KafkaApiCodec : NameCodec<kafka_api_names> {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
-        if (text && std::ranges::count(kafka_api_names(), *text) > 0) return *text;
+        if (text && sim::contains(kafka_api_names(), *text)) return *text;
         context.refuse(
             value.location,
             fmt::format("unknown request {}{}; expected one of Kafka's, such as Produce, "
@@ -126,7 +126,7 @@ void validate_table(ParseContext& context, const Value& value, EventPattern& pat
         for (const auto& field : kind->fields) known.emplace_back(field.name);
         const Entry* fields = value.table()->find("fields");
         for (const auto& [name, text] : pattern.fields) {
-            if (std::ranges::find(known, name) != known.end()) continue;
+            if (sim::contains(known, name)) continue;
             context.refuse(
                 fields->value.table()->find(name)->location,
                 fmt::format("the event {} has no field '{}'{}; its fields are {}", pattern.event,

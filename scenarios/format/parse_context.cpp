@@ -19,7 +19,7 @@ ParseContext::ParseContext(Language language, std::string path, std::vector<std:
 
 void ParseContext::refuse(SourceLocation location, std::string message) {
     Error error{.location = location, .message = std::move(message)};
-    if (std::ranges::find(errors_, error) == errors_.end()) errors_.push_back(std::move(error));
+    if (!sim::contains(errors_, error)) errors_.push_back(std::move(error));
 }
 
 std::nullopt_t ParseContext::expect(const Value& value, std::string_view what,

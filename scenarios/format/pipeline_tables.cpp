@@ -23,7 +23,7 @@ constexpr std::array<std::string_view, 6> kTakenNames{"broker",   "controller", 
 struct PipelineNameCodec : TextCodec {
     static std::optional<type> read(ParseContext& context, const Value& value) {
         const std::string* text = value.text();
-        if (text && is_bare_key(*text) && std::ranges::count(kTakenNames, *text) == 0) return *text;
+        if (text && is_bare_key(*text) && !sim::contains(kTakenNames, *text)) return *text;
         return context.expect(
             value, "a name of letters, digits, '_' and '-' that no other kind of process has");
     }
@@ -86,7 +86,7 @@ namespace {
 
 std::string validate_pipeline_name(const std::string& name, const Scenario& scenario) {
     const std::vector<std::string> topics = names_of_topics(scenario);
-    if (std::ranges::find(topics, name) != topics.end()) {
+    if (sim::contains(topics, name)) {
         return fmt::format("'{0}' is a topic: the worker {0}-1 would have the name of a partition",
                            name);
     }
@@ -100,7 +100,7 @@ std::string validate_outputs(const PipelinePlan& pipeline, const Scenario& scena
     for (const PipelinePlan& other : scenario.pipelines) {
         if (other.to != pipeline.to || other.group == pipeline.group) continue;
         for (const std::string& topic : other.from) {
-            if (std::ranges::find(pipeline.from, topic) == pipeline.from.end()) continue;
+            if (!sim::contains(pipeline.from, topic)) continue;
             return fmt::format("the groups {} and {} both write records of {} to {}",
                                pipeline.group, other.group, topic, pipeline.to);
         }
@@ -139,7 +139,7 @@ std::string validate_members(const PipelinePlan& pipeline, const Scenario& scena
 void validate_table(ParseContext& context, const Value& value, PipelinePlan& pipeline) {
     if (pipeline.group.empty()) pipeline.group = pipeline.name;
     if (pipeline.transactional_id.empty()) pipeline.transactional_id = pipeline.name;
-    if (std::ranges::find(pipeline.from, pipeline.to) != pipeline.from.end()) {
+    if (sim::contains(pipeline.from, pipeline.to)) {
         context.refuse(location_of(value, "to"), "a pipeline cannot write to its input topic");
     }
     if (pipeline.abort_ratio == sim::Chance::always()) {

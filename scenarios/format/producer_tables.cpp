@@ -120,7 +120,7 @@ struct TemplateCodec : TextCodec {
         auto text = TextCodec::read(context, value);
         if (!text) return std::nullopt;
         for (const std::string_view each : placeholders_in(*text)) {
-            if (std::ranges::count(kPlaceholders, each) > 0) continue;
+            if (sim::contains(kPlaceholders, each)) continue;
             const std::vector<std::string> known(kPlaceholders.begin(), kPlaceholders.end());
             context.refuse(value.location, unknown_word("placeholder", each, known));
         }

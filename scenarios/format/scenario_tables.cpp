@@ -29,9 +29,9 @@ constexpr const char* kLimits = "limits";
 
 void validate_property(ParseContext& context, const Entry& entry) {
     std::vector<std::string> known = property_names();
-    if (std::ranges::find(known, entry.key) != known.end()) return;
+    if (sim::contains(known, entry.key)) return;
     known.insert(known.end(), {kCaveats, kLimits});
-    if (std::ranges::count(checkers::kMeasureNames, entry.key) > 0) {
+    if (sim::contains(checkers::kMeasureNames, entry.key)) {
         return context.refuse(entry.location,
                               fmt::format("'{}' belongs in [expect.limits]", entry.key));
     }
@@ -95,7 +95,7 @@ struct LimitsCodec {
         if (!value.table()) context.expect(value, "a table");
         if (!value.table()) return limits;
         for (const Entry& each : value.table()->entries) {
-            if (std::ranges::count(names, each.key) == 0)
+            if (!sim::contains(names, each.key))
                 context.refuse(each.location, field_detail::unknown_key(each.key, names));
         }
         for (std::size_t i = 0; i < names.size(); ++i) {

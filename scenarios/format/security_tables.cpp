@@ -30,7 +30,7 @@ void require_user(ParseContext& context, SourceLocation location, std::string na
         std::vector<std::string> known = others(scenario);
         known.emplace_back(kDefaultUser);
         for (const UserPlan& user : scenario.security.users) known.push_back(user.name);
-        if (std::ranges::count(known, name) > 0) return std::string();
+        if (sim::contains(known, name)) return std::string();
         if (name == kOperatorUser) {
             return fmt::format(
                 "'{}' is Assize's own super user, and cannot be named here; expected one of {}. "
@@ -156,7 +156,7 @@ void validate_table(ParseContext& context, const Value& value, AclPlan& acl) {
     const std::vector<std::string> valid = operations_for(acl);
     for (const auto& [key, names] : {std::pair{"allow", acl.allow}, std::pair{"deny", acl.deny}}) {
         for (const std::string& name : names) {
-            if (std::ranges::count(valid, name) > 0) continue;
+            if (sim::contains(valid, name)) continue;
             context.refuse(location_of(value, key),
                            fmt::format("this resource has no operation '{}'{}; expected one of {}",
                                        name, did_you_mean(name, valid), fmt::join(valid, ", ")));

@@ -119,7 +119,7 @@ sim::Result<std::int16_t, std::string> read_level(const std::string& name,
         return sim::Failure(fmt::format("Kafka has no feature '{}'; a scenario can set {}", name,
                                         fmt::join(kChoices, ", ")));
     }
-    if (std::ranges::find(kChoices, name) == kChoices.end()) {
+    if (!sim::contains(kChoices, name)) {
         return sim::Failure(fmt::format(
             "'{}' cannot be set, since it has no effect in the simulation; a scenario can set {}",
             name, fmt::join(kChoices, ", ")));

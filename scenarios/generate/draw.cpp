@@ -111,7 +111,7 @@ void draw_targets(FaultPlan& fault, const Scenario& scenario, sim::Random& rando
         if (target && target->is_random()) {
             for (int i = 0; i < kTriesMost; ++i) {
                 text = drawn(*target, scenario, random);
-                if (std::ranges::find(met, text) == met.end()) break;
+                if (!sim::contains(met, text)) break;
             }
         }
         met.push_back(text);
@@ -144,11 +144,11 @@ std::vector<Target> draw_core(const Scenario& scenario, sim::Random& random) {
     std::size_t chosen = 0;
     std::vector<Target> core = brokers;
     for (const std::string& each : controllers) {
-        if (std::ranges::find(core, each) != core.end()) ++chosen;
+        if (sim::contains(core, each)) ++chosen;
     }
     for (const std::string& each : controllers) {
         if (chosen >= majority) break;
-        if (std::ranges::find(core, each) != core.end()) continue;
+        if (sim::contains(core, each)) continue;
         core.push_back(each);
         ++chosen;
     }

@@ -309,9 +309,7 @@ constexpr std::array kRandomKinds = {
 // --- The APIs that the processes of a scenario send
 
 bool has_fault_kind(const Scenario& scenario, std::string_view kind) {
-    const auto draws_it = [&](const RandomFaults& each) {
-        return std::ranges::count(each.kinds, kind) > 0;
-    };
+    const auto draws_it = [&](const RandomFaults& each) { return sim::contains(each.kinds, kind); };
     const auto is_it = [&](const FaultPlan& each) { return name_of(each.action) == kind; };
     return std::ranges::any_of(scenario.random_faults, draws_it) ||
            std::ranges::any_of(scenario.faults, is_it);

@@ -68,7 +68,7 @@ NodeReport report_of_node(const World& world, const NodeStatus& status, NodeCoun
                 report.replicas->push_back(report_of_replica(broker->replicas(), *each));
         }
     }
-    if (node.is_active_controller() || std::ranges::count(status.roles, "controller") > 0) {
+    if (node.is_active_controller() || sim::contains(status.roles, "controller")) {
         report.controller = report_of_controller(node);
     } else if (world.model_cluster().has_zookeeper()) {
         report.controller.emplace();

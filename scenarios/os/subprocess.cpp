@@ -16,6 +16,7 @@
 #include <utility>
 
 #include "scenarios/os/process_table.h"
+#include "sim/containers.h"
 
 namespace assize::scenarios {
 
@@ -161,7 +162,7 @@ std::optional<Finished> run_and_capture(const std::vector<std::string>& command,
     std::vector<std::string> environment;
     for (char** each = environ; *each; ++each) {
         const std::string name(*each, std::strcspn(*each, "="));
-        if (std::ranges::count(hidden_variables, name) == 0) environment.emplace_back(*each);
+        if (!sim::contains(hidden_variables, name)) environment.emplace_back(*each);
     }
     const Pipe output = open_pipe();
     posix_spawn_file_actions_t actions;

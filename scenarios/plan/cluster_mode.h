@@ -15,7 +15,7 @@ namespace assize::scenarios {
 /// more failures than the next smaller odd size.
 inline constexpr std::array<std::int32_t, 4> kEnsembleSizes{0, 1, 3, 5};
 inline bool is_ensemble_size(std::int64_t size) {
-    return std::ranges::find(kEnsembleSizes, size) != kEnsembleSizes.end();
+    return sim::contains(kEnsembleSizes, size);
 }
 
 /// The cluster mode that a part of a scenario requires. kNone means that both modes work.

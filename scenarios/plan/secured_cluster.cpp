@@ -190,7 +190,7 @@ void admit(const SecurityPlan& security, const std::string& listener, Admitted a
             const model::security::ScramUser scram{user.name, *user.password, mechanism};
             if (mechanism == Mechanism::kPlain) {
                 jaas.options["user_" + user.name] = *user.password;
-            } else if (std::ranges::count(cluster.scram_users, scram) == 0) {
+            } else if (!sim::contains(cluster.scram_users, scram)) {
                 cluster.scram_users.push_back(scram);
             }
         }
@@ -305,7 +305,7 @@ model::ClusterConfig secured_cluster(const Plan& plan) {
         for (const std::vector<AclPlan>& acls : {acls_of_default_user(plan), security.acls}) {
             for (const AclPlan& acl : acls) {
                 for (auto& binding : bindings_of(plan, acl)) {
-                    if (std::ranges::count(cluster.acls, binding) > 0) continue;
+                    if (sim::contains(cluster.acls, binding)) continue;
                     cluster.acls.push_back(std::move(binding));
                 }
             }

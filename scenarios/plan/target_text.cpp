@@ -184,7 +184,7 @@ ModeNeed need_of_target(const TargetText& target) {
 // name that is used for both is ambiguous.
 std::string validate_coordinated(const std::string& name, const Scenario& scenario) {
     const auto is_in = [&](const std::vector<std::string>& names) {
-        return std::ranges::find(names, name) != names.end();
+        return sim::contains(names, name);
     };
     const std::vector<std::string> ids = names_of_transactional_ids(scenario);
     if (!is_in(ids)) {
@@ -244,7 +244,7 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
     if (scenario.real_clients && is_known_only_in_a_session(*target)) return "";
     if (target->kind == Kind::kName) {
         const std::vector<std::string> names = names_of_all(scenario);
-        const bool there = std::ranges::find(names, target->name) != names.end();
+        const bool there = sim::contains(names, target->name);
         return there ? "" : no_such_target(text, scenario);
     }
     if (target->kind == Kind::kRack) return validate_rack(target->name, scenario);
@@ -281,7 +281,7 @@ std::string validate_target(std::string_view text, const Scenario& scenario) {
 std::string validate_topic(std::string_view name, const Scenario& scenario) {
     if (scenario.real_clients && model::metadata::is_valid_topic_name(name)) return "";
     const std::vector<std::string> known = names_of_topics(scenario);
-    if (std::ranges::find(known, name) != known.end()) return "";
+    if (sim::contains(known, name)) return "";
     const std::string meant = did_you_mean(name, known);
     if (!meant.empty()) return fmt::format("there is no topic '{}'{}", name, meant);
     return known.empty()
@@ -301,7 +301,7 @@ std::string validate_broker(std::int32_t id, const Scenario& scenario) {
 
 std::string validate_rack(std::string_view name, const Scenario& scenario) {
     const std::vector<std::string> known = names_of_racks(scenario);
-    if (std::ranges::find(known, name) != known.end()) return "";
+    if (sim::contains(known, name)) return "";
     if (known.empty()) return fmt::format("there is no rack '{}'; [cluster] has no 'racks'", name);
     return fmt::format("there is no rack '{}'; there are {}", name, fmt::join(known, ", "));
 }
@@ -309,7 +309,7 @@ std::string validate_rack(std::string_view name, const Scenario& scenario) {
 std::string validate_group(std::string_view name, const Scenario& scenario) {
     if (scenario.real_clients) return "";
     const std::vector<std::string> known = names_of_groups(scenario);
-    if (std::ranges::find(known, name) != known.end()) return "";
+    if (sim::contains(known, name)) return "";
     if (known.empty()) {
         return fmt::format("there is no group '{}'; no [[consumer]] has the key 'group'", name);
     }
@@ -321,7 +321,7 @@ std::string validate_group(std::string_view name, const Scenario& scenario) {
 std::string validate_transactional_id(std::string_view id, const Scenario& scenario) {
     if (scenario.real_clients) return "";
     const std::vector<std::string> known = names_of_transactional_ids(scenario);
-    if (std::ranges::find(known, id) != known.end()) return "";
+    if (sim::contains(known, id)) return "";
     if (known.empty()) {
         return fmt::format("there is no transactional id '{}'; no [[producer]] has one", id);
     }

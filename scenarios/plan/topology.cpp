@@ -234,7 +234,7 @@ std::vector<std::string> names_of_clients(const Scenario& scenario) {
 std::vector<std::string> names_of_groups(const Scenario& scenario) {
     std::vector<std::string> groups;
     const auto add = [&](const std::string& group) {
-        if (std::ranges::find(groups, group) == groups.end()) groups.push_back(group);
+        if (!sim::contains(groups, group)) groups.push_back(group);
     };
     for (const ConsumerScenario& each : scenario.consumers) {
         if (each.group) add(*each.group);
@@ -273,7 +273,7 @@ std::optional<TransactionsPlan> transactions_of(const ProducerScenario& producer
 std::vector<std::string> names_of_transactional_ids(const Scenario& scenario) {
     std::vector<std::string> ids;
     const auto add = [&](const std::string& id) {
-        if (std::ranges::find(ids, id) == ids.end()) ids.push_back(id);
+        if (!sim::contains(ids, id)) ids.push_back(id);
     };
     for (const ProducerScenario& each : scenario.producers) {
         for (std::size_t i = 0; i < static_cast<std::size_t>(each.count); ++i) {

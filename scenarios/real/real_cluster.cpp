@@ -345,7 +345,7 @@ std::string RealCluster::why_not_up() const {
 std::vector<sim::Address> RealCluster::all_with(Service service) const {
     std::vector<sim::Address> all;
     for (const NodeServices& node : nodes_.addresses().nodes()) {
-        if (std::ranges::count(node.services, service) == 0) continue;
+        if (!sim::contains(node.services, service)) continue;
         all.push_back({host(node.name).id(), proxy_->simulated_port(service)});
     }
     return all;

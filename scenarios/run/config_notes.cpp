@@ -167,7 +167,7 @@ std::vector<std::string> config_notes(const Plan& plan) {
     std::vector<std::string> notes;
     const auto add = [&](std::vector<std::string> more) {
         for (std::string& note : more) {
-            if (std::ranges::find(notes, note) == notes.end()) notes.push_back(std::move(note));
+            if (!sim::contains(notes, note)) notes.push_back(std::move(note));
         }
     };
     const auto add_keys = [&](NoteWeight weight) {

@@ -100,8 +100,7 @@ Names clients_with_id(const World& world, const std::string& id) {
                          const std::string& usual) {
         const auto own = settings.find("client.id");
         const bool has_id = (own == settings.end() ? usual : own->second) == id;
-        if (has_id && world.is_client(name) && std::ranges::count(names, name) == 0)
-            names.push_back(name);
+        if (has_id && world.is_client(name) && !sim::contains(names, name)) names.push_back(name);
     };
     const std::string producer = model::config::ProducerConfig().client_id;
     const std::string consumer = model::config::ConsumerConfig().client_id;
@@ -191,16 +190,14 @@ NamesResult resolve_all(const World& world, const std::vector<Target>& targets) 
         const auto names = resolve(world, target);
         if (!names) return names;
         for (const std::string& name : *names) {
-            if (std::ranges::find(all, name) == all.end()) all.push_back(name);
+            if (!sim::contains(all, name)) all.push_back(name);
         }
     }
     return all;
 }
 
 Names without(Names names, const Names& others) {
-    std::erase_if(names, [&](const std::string& name) {
-        return std::ranges::find(others, name) != others.end();
-    });
+    std::erase_if(names, [&](const std::string& name) { return sim::contains(others, name); });
     return names;
 }
 

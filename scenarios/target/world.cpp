@@ -79,7 +79,7 @@ void World::link_racks(const std::string& name) {
         sim::LinkProfile profile = plan_.link;
         for (const RackLink& link : plan_.rack_links) {
             const auto connects = [&](const std::string& one) {
-                return link.racks.empty() || std::ranges::count(link.racks, one) > 0;
+                return link.racks.empty() || sim::contains(link.racks, one);
             };
             if (!connects(rack) || !connects(own->second)) continue;
             profile.latency = link.latency.value_or(profile.latency);
@@ -100,15 +100,15 @@ std::vector<std::string> World::in_rack(std::string_view rack) const {
 }
 
 bool World::is_node(std::string_view name) const {
-    return std::ranges::find(nodes_, name) != nodes_.end();
+    return sim::contains(nodes_, name);
 }
 
 bool World::is_broker(std::string_view name) const {
-    return std::ranges::find(brokers_, name) != brokers_.end();
+    return sim::contains(brokers_, name);
 }
 
 bool World::is_client(std::string_view name) const {
-    return std::ranges::find(clients_, name) != clients_.end();
+    return sim::contains(clients_, name);
 }
 
 sim::Process& World::add_client(const std::string& name, const ClientHost& host, Workload& user) {

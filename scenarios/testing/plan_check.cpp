@@ -81,7 +81,7 @@ PlanCheck check_without_failure(const Outcome& outcome) {
 
 PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
     const std::string& wanted = options.property;
-    if (!wanted.empty() && std::ranges::count(format::property_names(), wanted) == 0) {
+    if (!wanted.empty() && !sim::contains(format::property_names(), wanted)) {
         return failed_check(unknown_word("guarantee", wanted, format::property_names()));
     }
     for (const auto* ids : {&options.caveats.allowed, &options.caveats.denied}) {

@@ -183,7 +183,7 @@ bool Workloads::has_read(const Group& group, const Ends& ends) {
     if (std::ranges::all_of(group.members, &RestartingMember::has_left)) return true;
     return std::ranges::all_of(ends, [&](const auto& end) {
         const auto& [partition, offset] = end;
-        if (std::ranges::find(group.topics, partition.topic) == group.topics.end()) return true;
+        if (!sim::contains(group.topics, partition.topic)) return true;
         return std::ranges::any_of(group.members, [&](const RestartingMember* member) {
             return member->has_reached(end.first, end.second);
         });

@@ -112,8 +112,7 @@ void ReplicationCauses::on(const model::IsrChangeProposed& fact, sim::EventId ev
     leader.shrinks_since = event;
     leader.leaving.clear();
     for (const model::BrokerId member : fact.isr) {
-        if (std::ranges::count(fact.proposed, member) == 0)
-            leader.leaving.push_back(member.value());
+        if (!sim::contains(fact.proposed, member)) leader.leaving.push_back(member.value());
     }
     if (!fact.joining || !fact.joining_broker_epoch) return;
     Replica& joining = partition.replicas[fact.joining->value()];

@@ -210,7 +210,7 @@ std::int64_t Flow::largest_lag() {
             continue;
         Reader& reader = reader_of(consumer);
         for (const auto& [partition, end] : ends_) {
-            if (std::ranges::count(consumer.topics, topic_of(partition)) > 0)
+            if (sim::contains(consumer.topics, topic_of(partition)))
                 reader.next.try_emplace(partition, 0);
         }
     }

@@ -216,7 +216,7 @@ bool Disturbances::can_spare(const std::string& node) const {
         return false;
     if (node.empty()) return true;
     const bool is_needed_voter =
-        std::ranges::count(voters, node) > 0 && (voters.size() < 3 || setup.has_zookeeper());
+        sim::contains(voters, node) && (voters.size() < 3 || setup.has_zookeeper());
     const auto exists = [&](const TopicSetup& topic) {
         return evidence_.outages.find(topic.name + "-0") != nullptr;
     };

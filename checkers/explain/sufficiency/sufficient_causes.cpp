@@ -18,7 +18,7 @@ sim::Instant start_of_reading(const Stall& stall, const OutageEvidence& evidence
     const TimeSpan span = stall.wait.span;
     sim::Instant start = sim::Instant::never();
     for (const std::string& name : stall.processes) {
-        if (std::ranges::count(run.setup().consumer(name)->topics, stall.wait.topic) == 0) continue;
+        if (!sim::contains(run.setup().consumer(name)->topics, stall.wait.topic)) continue;
         const auto& starts = run.processes().find(name).starts;
         const auto next = std::ranges::lower_bound(starts, span.to);
         if (next != starts.begin() && evidence.times.death_of(name, *std::prev(next)) >= span.to)
@@ -38,7 +38,7 @@ sim::Duration time_of_processing(const Stall& stall, TimeSpan span,
     sim::Duration sum = sim::Duration::zero();
     for (const state::ReadSpan& read : spans.all()) {
         const std::string& name = spans.reader_name(read.reader);
-        if (!read.is_of_group() || std::ranges::count(stall.processes, name) == 0) continue;
+        if (!read.is_of_group() || !sim::contains(stall.processes, name)) continue;
         const sim::Duration each = evidence.run.setup().consumer(name)->membership->processing;
         const auto add = [&](sim::EventId event) {
             const sim::Instant at = evidence.times.of(event);

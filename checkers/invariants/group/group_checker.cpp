@@ -123,9 +123,8 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
 }
 
 void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group) {
-    const bool is_legal =
-        !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
-        std::ranges::find(kClassicSteps, Step{fact.from, fact.to}) != kClassicSteps.end();
+    const bool is_legal = !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
+                          sim::contains(kClassicSteps, Step{fact.from, fact.to});
     if (fact.from != group.state || !is_legal) {
         violate(Invariant::kValidGroupStates, group,
                 fmt::format("a legal state after {}", group.state),

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/containers.h"
+
 namespace assize::checkers {
 
 std::string to_string(const std::optional<ProducerMemory>& memory) {
@@ -94,7 +96,7 @@ bool ProducerHistory::allows(const std::optional<ProducerMemory>& memory,
     }
     using Memories = std::vector<std::optional<ProducerMemory>>;
     const auto add = [](Memories& all, const std::optional<ProducerMemory>& one) {
-        if (std::ranges::find(all, one) == all.end()) all.push_back(one);
+        if (!sim::contains(all, one)) all.push_back(one);
     };
     Memories possible{std::nullopt};
     for (const ProducerStep& step : steps_) {
@@ -108,7 +110,7 @@ bool ProducerHistory::allows(const std::optional<ProducerMemory>& memory,
         if (step.base < missing.first_below) add(after, std::nullopt);
         possible = std::move(after);
     }
-    return std::ranges::find(possible, memory) != possible.end();
+    return sim::contains(possible, memory);
 }
 
 }  // namespace assize::checkers

@@ -51,7 +51,7 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
     ToLeader& known = found->second;
     const std::tuple latest(fact.broker.value(), *fact.producer_id, fact.producer_epoch);
     if (std::exchange(known.broker_id_and_epoch, latest) != latest) known.batches.clear();
-    if (std::ranges::count(known.batches, fact.batch) == 0) known.batches.push_back(fact.batch);
+    if (!sim::contains(known.batches, fact.batch)) known.batches.push_back(fact.batch);
     if (std::ssize(known.batches) <= kBatchesKnownToLogs) return;
     violations_.add(Invariant::kAtMostFiveInFlight, about_partition(fact.partition),
                     fmt::format("at most {} batches", kBatchesKnownToLogs),

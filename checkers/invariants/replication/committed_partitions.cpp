@@ -15,7 +15,7 @@ using namespace model;
 namespace broker_lists {
 
 bool contains(const Numbers& all, std::int32_t one) {
-    return std::ranges::find(all, one) != all.end();
+    return sim::contains(all, one);
 }
 bool includes(const Numbers& all, const Numbers& some) {
     return std::ranges::all_of(some, [&](std::int32_t one) { return contains(all, one); });

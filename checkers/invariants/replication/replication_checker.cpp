@@ -146,8 +146,7 @@ void ReplicationChecker::on(const BecameLeader& fact, ReplicaRef replica_ref) {
     // sends the new replica list to the leader, and then shrinks the ISR.
     // Source: Kafka 3.9, KafkaController.onPartitionReassignment.
     for (const std::int32_t broker : replica_ref.ghost.ever_leaving) {
-        if (replica.isr.contains(broker) &&
-            std::ranges::count(fact.replicas, BrokerId(broker)) == 0)
+        if (replica.isr.contains(broker) && !sim::contains(fact.replicas, BrokerId(broker)))
             replica.unassigned.insert(broker);
     }
     replica_ref.ghost.high_watermark_max =

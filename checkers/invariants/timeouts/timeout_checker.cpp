@@ -113,7 +113,7 @@ void TimeoutChecker::on_request(std::string_view api, sim::HostId peer, Duties& 
             if (history_.node(BrokerId(broker)).host == peer) last = now;
         }
     }
-    if (duties.groups.empty() || std::ranges::count(kRequestsOfMembers, api) == 0) return;
+    if (duties.groups.empty() || !sim::contains(kRequestsOfMembers, api)) return;
     for (auto& [name, group] : duties.groups) {
         for (auto& [id, last] : group.members) {
             const auto member = members_.find(id);
@@ -161,7 +161,7 @@ void TimeoutChecker::on_leader(const ClusterFacts& event, Duties& duties) {
     const auto set_isr = [&](Leadership& leadership, const auto& fact) {
         leadership.isr_since = now.at;
         for (auto& [id, follower] : leadership.followers) {
-            follower.is_in_isr = std::ranges::count(fact.isr, BrokerId(id)) > 0;
+            follower.is_in_isr = sim::contains(fact.isr, BrokerId(id));
         }
     };
     with_partition<BecameLeader>(shadows_, event, [&](const auto& fact, const auto& partition) {

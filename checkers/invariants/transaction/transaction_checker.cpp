@@ -260,8 +260,7 @@ void TransactionChecker::check_step(const Known& known, const Step& now, std::st
     const std::string_view former = state_before(from);
     const auto last = std::ranges::find(known.steps.present.rbegin(), known.steps.present.rend(),
                                         former, &Step::state);
-    const bool is_legal = std::ranges::find(kTransactionSteps, StateStep{former, now.state}) !=
-                          kTransactionSteps.end();
+    const bool is_legal = sim::contains(kTransactionSteps, StateStep{former, now.state});
     const bool is_removed = from.empty() || known.steps.present.back().state == "Dead";
     if (is_removed) return;
     if (last == known.steps.present.rend() || !is_legal) {

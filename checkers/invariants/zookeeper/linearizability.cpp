@@ -110,7 +110,7 @@ void Linearizability::check_write(const ZkTransaction& transaction, Session& ses
     }
     if (is_ok) session.last_applied_xid = fact.xid;
     ZnodeTree::Outcome expected{.error = std::string(fact.error)};
-    if (is_sent && std::ranges::count(kErrorsOfRequests, fact.error) == 0) {
+    if (is_sent && !sim::contains(kErrorsOfRequests, fact.error)) {
         expected = tree_.try_out(sent->second.operations);
     } else if (is_ok) {
         expected = tree_.try_out(operations_for(transaction));
@@ -154,7 +154,7 @@ void Linearizability::on(const ZnodeWriteAnswered& fact, Session& session) {
     // may still take effect.
     if (found == session.writes.end() || (fact.zxid == 0 && fact.error != "OK")) return;
     const Write write = std::move(session.writes.extract(found).mapped());
-    if (write.zxid == 0 && std::ranges::count(kErrorsOfRequests, fact.error) > 0) return;
+    if (write.zxid == 0 && sim::contains(kErrorsOfRequests, fact.error)) return;
     std::vector<std::int32_t> versions;
     std::string created;
     for (const ZnodeChange& each : write.outcome.changes) {

@@ -87,7 +87,7 @@ bool OperationReader::read(const Forms& forms) {
     }
     if (!expect(process, FormKind::kInteger, "the number of a process or nemesis")) return false;
     const Form& type = forms[fields.at[kTypeField]];
-    if (std::ranges::find(kTypeNames, forms.text(type)) == kTypeNames.end()) {
+    if (!sim::contains(kTypeNames, forms.text(type))) {
         return refuse(type, type.kind == FormKind::kText
                                 ? fmt::format("unknown type '{}'; the types are {}",
                                               forms.text(type), fmt::join(kTypeNames, ", "))
@@ -108,8 +108,7 @@ bool OperationReader::read(const Forms& forms) {
     if (kind != kKindNames.end() && is_read) {
         return read_body(forms, fields, static_cast<OpKind>(kind - kKindNames.begin()));
     }
-    const bool is_known = kind != kKindNames.end() ||
-                          std::ranges::find(kSkippedNames, forms.text(f)) != kSkippedNames.end();
+    const bool is_known = kind != kKindNames.end() || sim::contains(kSkippedNames, forms.text(f));
     if (const auto meant = sim::one_edit_from(forms.text(f), kKindNames); meant && !is_known) {
         return refuse(f, fmt::format("unknown f '{}' (did you mean {}?)", forms.text(f), *meant));
     }

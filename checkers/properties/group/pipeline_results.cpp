@@ -86,7 +86,7 @@ void take_results(GroupPartition& history, const Ledger& ledger) {
         }
         // An input that the pipeline drops has no effect that could be repeated, so it counts once.
         for (const state::Processing& each : read_span.processed) {
-            if (std::ranges::count(dropped[each.offset], each.send) > 0) continue;
+            if (sim::contains(dropped[each.offset], each.send)) continue;
             dropped[each.offset].push_back(each.send);
             inputs.push_back(each);
         }

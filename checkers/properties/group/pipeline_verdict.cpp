@@ -129,7 +129,7 @@ std::vector<PipelineSummary> summaries_of_pipelines(const GroupDelivery& deliver
         summary.causes = causes_of(incidents, ledger, promise_of);
         for (std::size_t i = 0; i < tallies.size(); ++i) {
             const auto name = ledger.transactions().producer_name(ledger.transactions().all()[i]);
-            if (std::ranges::find(pipeline.workers, name) == pipeline.workers.end()) continue;
+            if (!sim::contains(pipeline.workers, name)) continue;
             summary.committed += tallies[i].is_committed() ? 1 : 0;
             summary.aborted += tallies[i].is_aborted() ? 1 : 0;
         }

@@ -122,7 +122,7 @@ void Lifecycle::shut_down() {
 }
 
 void Lifecycle::report_offline(const Uuid& directory) {
-    if (std::ranges::find(offline_, directory) != offline_.end()) return;
+    if (sim::contains(offline_, directory)) return;
     offline_.push_back(directory);
     beat_soon();
 }

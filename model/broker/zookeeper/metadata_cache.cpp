@@ -36,7 +36,7 @@ metadata::PartitionRegistration registration_of(const CachedTopic::PartitionStat
                                               .leader_epoch = LeaderEpoch(state.leader_epoch),
                                               .partition_epoch = PartitionEpoch(state.zk_version)};
     for (const std::int32_t replica : state.replicas) {
-        const bool is_offline = std::ranges::count(state.offline_replicas, replica) > 0;
+        const bool is_offline = sim::contains(state.offline_replicas, replica);
         partition.directories.push_back(is_offline ? metadata::kDirectoryLost
                                                    : metadata::kDirectoryUnassigned);
     }

@@ -174,8 +174,7 @@ PartitionState& Assignment::add(const TopicPartition& partition, Metadata& metad
 
 void Assignment::report(ConsumerError error) {
     // Refusals repeat until rights return, faster than an application may poll.
-    const bool is_repeated =
-        rpc::is_security_error(error.code) && std::ranges::find(errors, error) != errors.end();
+    const bool is_repeated = rpc::is_security_error(error.code) && sim::contains(errors, error);
     if (!is_repeated) errors.push_back(std::move(error));
     arrived.notify_all();
 }

@@ -20,7 +20,7 @@ constexpr std::array kClientAssignors{
 };
 
 bool subscribes(const Subscription& subscription, const std::string& topic) {
-    return std::ranges::find(subscription.topics, topic) != subscription.topics.end();
+    return sim::contains(subscription.topics, topic);
 }
 
 ClientAssignment nothing_for_each(const Subscriptions& subscriptions) {

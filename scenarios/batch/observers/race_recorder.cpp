@@ -126,7 +126,7 @@ void RaceRecorder::on_partition(const model::PartitionChanged& fact) {
     if (fact.leader == old.leader) return;
     note(Change::kLeaderMoves, log, old.leader);
     if (fact.leader) note(Change::kLeaderMoves, log, fact.leader);
-    if (std::ranges::count(fact.replicas, *old.leader) == 0) note(Change::kLeaderIsRemoved, log);
+    if (!sim::contains(fact.replicas, *old.leader)) note(Change::kLeaderIsRemoved, log);
     if (log == Log::kData) note(Change::kDataLeaderMoves);
     if (log == Log::kTransactions) note(Change::kTransactionCoordinatorMoves);
     for (OpenStep& each : open_) {
@@ -210,7 +210,7 @@ void RaceRecorder::note(Change change, std::optional<Log> log, std::optional<std
 }
 
 void RaceRecorder::record(const OpenStep& open_step, Change change) {
-    if (now_ < open_step.until && std::ranges::count(open_step.step->changes, change) > 0)
+    if (now_ < open_step.until && sim::contains(open_step.step->changes, change))
         reached_.insert(races::name_of(*open_step.step, change));
 }
 

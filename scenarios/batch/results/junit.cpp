@@ -107,7 +107,7 @@ std::string to_junit(const HuntResult& result, const std::vector<std::string>& p
     std::vector<std::string> names = properties;
     names.insert(names.end(), {kCrashProperty, kDeterminismProperty});
     for (const FailureKind& kind : result.kinds) {
-        if (std::ranges::find(names, kind.failure.property) == names.end()) {
+        if (!sim::contains(names, kind.failure.property)) {
             names.push_back(kind.failure.property);
         }
     }

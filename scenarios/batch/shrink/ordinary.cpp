@@ -62,7 +62,7 @@ Plan with_three_replicas(Plan plan) {
         for (std::vector<std::int32_t>& replicas : topic->assignment) {
             for (const model::NodeConfig& node : nodes) {
                 if (node.is_broker() && std::ssize(replicas) < kUsualReplicas &&
-                    std::ranges::count(replicas, node.id.value()) == 0)
+                    !sim::contains(replicas, node.id.value()))
                     replicas.push_back(node.id.value());
             }
         }

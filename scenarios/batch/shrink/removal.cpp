@@ -224,7 +224,7 @@ private:
 
 bool Defined::has_process(const std::string& name) const {
     const auto is_it = [&](const auto& each) { return each.name == name; };
-    return std::ranges::count(format::names_of_nodes(plan_.cluster), name) > 0 ||
+    return sim::contains(format::names_of_nodes(plan_.cluster), name) ||
            std::ranges::any_of(plan_.producers, is_it) ||
            std::ranges::any_of(plan_.consumers, is_it) ||
            std::ranges::any_of(plan_.pipelines, [&](const PipelinePlan& pipeline) {

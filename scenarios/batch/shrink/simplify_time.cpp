@@ -35,7 +35,7 @@ std::vector<Duration> rounder(Duration duration) {
     for (const Duration unit : kRoundUnits) {
         const Duration round = rounded(duration, unit);
         if (round <= Duration::zero() || digits_of(round) >= digits_of(duration)) continue;
-        if (std::ranges::find(all, round) == all.end()) all.push_back(round);
+        if (!sim::contains(all, round)) all.push_back(round);
     }
     return all;
 }

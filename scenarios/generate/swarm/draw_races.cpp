@@ -107,11 +107,11 @@ RaceDrawer::RaceDrawer(const Features& features, Draws draws, Scenario& scenario
 }
 
 bool RaceDrawer::is_possible(const Step& step) const {
-    if (!step.point) return std::ranges::count(apis_, step.api) > 0;
+    if (!step.point) return sim::contains(apis_, step.api);
     const auto points = format::delay_points_of(
         scenario_.cluster,
         {features_.compaction, features_.has_groups(), features_.has_transactions()});
-    return step.at == Role::kConsumer || std::ranges::count(points, *step.point) > 0;
+    return step.at == Role::kConsumer || sim::contains(points, *step.point);
 }
 
 bool RaceDrawer::is_possible(Change change) const {

@@ -170,7 +170,7 @@ bool ApiErrors::has_selector(std::string_view key) const {
 }
 
 std::optional<ApiError> ApiErrors::find(std::string_view error) const {
-    if (std::ranges::count(names(), error) == 0) return std::nullopt;
+    if (!sim::contains(names(), error)) return std::nullopt;
     // Kafka's error codes start at -1, and have no gaps.
     for (std::int16_t number = -1;; ++number) {
         const auto code = static_cast<model::wire::ErrorCode>(number);

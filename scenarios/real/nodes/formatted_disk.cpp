@@ -81,7 +81,7 @@ sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
         if (!settings.contains(key)) continue;
         for (const std::string_view each : model::config::Words(settings.at(key), ',')) {
             const std::filesystem::path path = folder / each;
-            if (std::ranges::count(disk.folders_, path) == 0) disk.folders_.push_back(path);
+            if (!sim::contains(disk.folders_, path)) disk.folders_.push_back(path);
         }
     }
     return disk;

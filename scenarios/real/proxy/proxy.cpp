@@ -25,8 +25,7 @@ sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(EventLoop& loop,
     std::unique_ptr<Proxy> proxy(new Proxy(loop, addresses));
     proxy->version_ = version;
     for (const NodeServices& source : addresses.nodes()) {
-        const bool is_zookeeper =
-            std::ranges::count(source.services, Service::kZooKeeperClient) > 0;
+        const bool is_zookeeper = sim::contains(source.services, Service::kZooKeeperClient);
         for (const NodeServices& target : addresses.nodes()) {
             if (is_zookeeper && source.name == target.name) continue;
             for (const Service service : target.services) {

@@ -71,7 +71,7 @@ bool is_symptom_of(const Symptom& symptom,
         finding.contains(std::string(to_string(checkers::Property::kConsumersCatchUp))))
         return true;
     const auto kinds = finding.find(symptom.property);
-    return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
+    return kinds != finding.end() && sim::contains(kinds->second, symptom.kind);
 }
 
 /// Completes `anomaly` with information from the verdict `whole`. `whole` is based on all events,

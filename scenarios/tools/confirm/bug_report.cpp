@@ -291,7 +291,7 @@ std::vector<std::string> quotations_for(const Anomaly& anomaly) {
                                           *row);
             break;
         }
-        if (std::ranges::count(quotations, found) == 0) quotations.push_back(found);
+        if (!sim::contains(quotations, found)) quotations.push_back(found);
     }
     return quotations;
 }

@@ -27,7 +27,7 @@ struct ValueSequence {
 /// Returns the error that a client received in the event. Returns an empty string if the event has
 /// no client error.
 std::string_view client_error_in(const reports::EventLog& log, std::size_t index) {
-    if (std::ranges::count(kEventsWithClientErrors, log.kind_of(index)) == 0) return {};
+    if (!sim::contains(kEventsWithClientErrors, log.kind_of(index))) return {};
     return log.text(index, "error").value_or("");
 }
 
@@ -54,7 +54,7 @@ std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) 
         } else if (const std::string error(client_error_in(log, i));
                    !error.empty() && log[i].at >= start) {
             ValueSequence& errors = sequences[fmt::format("errors of {}", log.process_of(i))];
-            if (std::ranges::count(errors.values, error) == 0) add(errors, error);
+            if (!sim::contains(errors.values, error)) add(errors, error);
         }
     }
     return sequences;

@@ -61,7 +61,7 @@ sim::Result<CorpusEntry, std::string> read_corpus_entry(const std::string& path)
 /// for the violation of a guarantee, and not for a crash of the simulator, for example.
 bool can_be_expected(const Failure& failure) {
     const std::vector<std::string>& names = format::property_names();
-    return std::ranges::find(names, failure.property) != names.end();
+    return sim::contains(names, failure.property);
 }
 
 std::vector<std::string> plan_files_in(const std::string& folder) {
@@ -187,7 +187,7 @@ std::vector<CorpusStatus> find_statuses(const std::vector<CorpusEntry>& corpus,
 
 ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses) {
     const auto has = [&](CorpusStatus corpus_status) {
-        return std::ranges::find(corpus_statuses, corpus_status) != corpus_statuses.end();
+        return sim::contains(corpus_statuses, corpus_status);
     };
     if (has(CorpusStatus::kFailsAgain) || has(CorpusStatus::kFailsAnew) ||
         has(CorpusStatus::kFixed)) {
@@ -262,7 +262,7 @@ ExitCode verify_corpus(const std::vector<CorpusEntry>& corpus, const CorpusOptio
     print_document(statuses_document(corpus, corpus_statuses, options), common);
     print_statuses(corpus, corpus_statuses, common);
     if (options.update) return update_corpus(corpus, corpus_statuses);
-    if (std::ranges::find(corpus_statuses, CorpusStatus::kFixed) != corpus_statuses.end()) {
+    if (sim::contains(corpus_statuses, CorpusStatus::kFixed)) {
         print_error(
             ExitCode::kViolated,
             "some failures no longer happen; add --update to turn them into regression tests");
@@ -357,7 +357,7 @@ CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& ou
 }
 
 ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common) {
-    if (std::ranges::find(kCorpusActions, options.action) == kCorpusActions.end()) {
+    if (!sim::contains(kCorpusActions, options.action)) {
         return print_error(ExitCode::kUsage,
                            unknown_word("action", options.action, kCorpusActions));
     }

@@ -262,7 +262,7 @@ void Hunt::explain_losses() {
     std::vector<std::uint64_t> seeds = result.loss_seeds;
     for (std::uint64_t run = 0; std::cmp_less(run, result.runs) && run < kLossSeeds; ++run) {
         const std::uint64_t seed = jobs_.seed_of_run(run);
-        if (std::ranges::count(seeds, seed) == 0) seeds.push_back(seed);
+        if (!sim::contains(seeds, seed)) seeds.push_back(seed);
     }
     const auto is_late = [this] { return is_interrupted() || is_over(search_part()); };
     result.single_faults = try_single_faults(

@@ -157,12 +157,12 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     Outcome outcome = run_once(plan, limits);
     // Prefer a failure that the plan expects. For a corpus plan, this is the failure for which the
     // plan was saved.
-    std::stable_partition(
-        outcome.failures.begin(), outcome.failures.end(), [&](const Failure& failure) {
-            return plan.expect.contains(failure.property) ||
-                   std::ranges::count(plan.expected_caveats, failure.caveat) > 0 ||
-                   limits.caveats.denied.contains(failure.caveat);
-        });
+    std::stable_partition(outcome.failures.begin(), outcome.failures.end(),
+                          [&](const Failure& failure) {
+                              return plan.expect.contains(failure.property) ||
+                                     sim::contains(plan.expected_caveats, failure.caveat) ||
+                                     limits.caveats.denied.contains(failure.caveat);
+                          });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return property.empty() || failure.property == property;
     });

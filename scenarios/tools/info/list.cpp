@@ -301,7 +301,7 @@ ExitCode run_list(const ListOptions& options, const CommonOptions& common) {
                            fmt::format("list {} takes no argument '{}'", what, group));
     std::vector<std::string> groups;
     for (const auto& each : kScenarioGroups) groups.emplace_back(each.first);
-    if (!group.empty() && std::ranges::count(groups, group) == 0)
+    if (!group.empty() && !sim::contains(groups, group))
         return print_error(ExitCode::kUsage, unknown_word("group", group, groups));
     if (what == "scenarios" && library_folder().empty()) {
         return print_error(ExitCode::kInternal,

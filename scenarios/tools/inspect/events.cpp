@@ -39,7 +39,7 @@ std::optional<std::string> take_about(const std::string& about, reports::EventFi
 std::optional<std::string> check_kinds(const std::vector<std::string>& kinds) {
     const std::vector<std::string>& known = names_of_event_kinds();
     for (const std::string& kind : kinds) {
-        if (std::ranges::find(known, kind) != known.end()) continue;
+        if (sim::contains(known, kind)) continue;
         return fmt::format("unknown event kind '{}'{}; see assize list events", kind,
                            did_you_mean(kind, known));
     }

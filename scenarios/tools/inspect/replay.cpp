@@ -34,8 +34,7 @@ struct SavedPlan {
 
     /// Returns true if the run had real clients, even if their session is missing now.
     bool is_served() const {
-        return has_session(plan_path) ||
-               (summary && std::ranges::count(summary->files, kSessionFile) > 0);
+        return has_session(plan_path) || (summary && sim::contains(summary->files, kSessionFile));
     }
 };
 

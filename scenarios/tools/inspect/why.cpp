@@ -94,7 +94,7 @@ void add_needs(reports::Document& document, const WhyReport& report, const repor
                                       time(*row.latest));
         }
         const auto step = std::ranges::find_if(story.steps, [&](const reports::StoryStep& each) {
-            return std::ranges::count(each.faults, static_cast<std::int64_t>(row.fault)) > 0;
+            return sim::contains(each.faults, static_cast<std::int64_t>(row.fault));
         });
         const std::string name = step == story.steps.end()
                                      ? fmt::format("\"{}\"", row.what)

@@ -44,7 +44,7 @@ struct ScreenedSource {
             plan.seed = seed;
             const std::string why = fit_to(parts, plan);
             if (i == 0) std::tie(unfit, refusal) = std::tie(plan, why);
-            if (why.empty() && std::ranges::count(plans, plan) == 0) plans.push_back(plan);
+            if (why.empty() && !sim::contains(plans, plan)) plans.push_back(plan);
         }
         if (plans.empty()) return {unfit};
         refusal.clear();

@@ -62,7 +62,7 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
                "cluster.first_broker_id and features.NAME; other settings need a scenario";
     }
     const std::string_view name = key.substr(kFeature.size());
-    if (const auto names = feature_names(); std::ranges::count(names, name) == 0) {
+    if (const auto names = feature_names(); !sim::contains(names, name)) {
         return fmt::format("expected one of these features: {}", fmt::join(names, ", "));
     }
     const auto chance = format::read_percent(value);

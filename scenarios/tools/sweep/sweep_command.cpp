@@ -84,7 +84,7 @@ std::optional<std::string> refusal_to_vary(const Sweep& sweep, const std::string
         if (format::without_passwords(setting, unused) != setting) return "a password cannot vary";
         if (value.empty()) return key + " has an empty value";
     }
-    if (std::ranges::count(sweep.keys, key) > 0) return key + " is given twice";
+    if (sim::contains(sweep.keys, key)) return key + " is given twice";
     if (std::set(values.begin(), values.end()).size() < values.size()) {
         return key + " has a value twice";
     }
@@ -420,7 +420,7 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
     }
     auto sweep = sweep_of(options.varied);
     if (!sweep) return print_error(ExitCode::kUsage, "--vary: " + sweep.error());
-    if (choice->seed && std::ranges::count(sweep->keys, "seed") > 0) {
+    if (choice->seed && sim::contains(sweep->keys, "seed")) {
         return print_error(ExitCode::kUsage, "--seed excludes --vary seed=...");
     }
     const auto plans = load_swept_plans(*sweep, *choice);

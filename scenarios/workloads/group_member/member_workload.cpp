@@ -72,7 +72,7 @@ private:
 
 bool is_among(const std::vector<model::TopicPartition>& partitions,
               const model::TopicPartition& partition) {
-    return std::ranges::find(partitions, partition) != partitions.end();
+    return sim::contains(partitions, partition);
 }
 
 void RecordProcessor::add(const model::client::PartitionRecords& records) {
@@ -233,7 +233,7 @@ void GroupMember::read_again(sim::Fiber& fiber, const Records& records) {
     const RecordOffsets offsets(membership_.commit_leader_epoch);
     const Partitions assigned = consumer_->assignment();
     for (const model::client::PartitionRecords& some : records) {
-        if (std::ranges::find(assigned, some.partition) == assigned.end()) continue;
+        if (!sim::contains(assigned, some.partition)) continue;
         consumer_->seek(fiber, some.partition, offsets.at(some.records.front()));
     }
 }

@@ -324,7 +324,7 @@ void PipelineWorker::settle(sim::Fiber& fiber, Ending ending) {
 void PipelineWorker::read_again(sim::Fiber& fiber) {
     const Partitions assigned = consumer_->assignment();
     for (const auto& [partition, offset] : inputs_.begin()) {
-        if (std::ranges::find(assigned, partition) != assigned.end()) {
+        if (sim::contains(assigned, partition)) {
             consumer_->seek(fiber, partition, offset);
         }
     }

@@ -151,7 +151,7 @@ private:
             if (change.name != kRootLogger) return std::nullopt;
             return invalid_request("Removing the log level of the root logger is not allowed");
         }
-        if (std::ranges::find(kLevels, *change.value) != kLevels.end()) return std::nullopt;
+        if (sim::contains(kLevels, *change.value)) return std::nullopt;
         return Outcome{ErrorCode::kInvalidConfig,
                        fmt::format("{} is no level of a logger", *change.value)};
     }

@@ -247,7 +247,7 @@ wire::ListConfigResourcesResponse on_list_config_resources(
     std::set<ConfigResourceType, std::greater<>> types;  // Groups come first, as in Kafka.
     if (context.header.api_version == 0) types = {ConfigResourceType::kClientMetrics};
     for (const std::int8_t number : request.resource_types) {
-        if (std::ranges::find(kAllTypes, ConfigResourceType(number)) == std::end(kAllTypes)) {
+        if (!sim::contains(kAllTypes, ConfigResourceType(number))) {
             response.error_code = wire::ErrorCode::kUnsupportedVersion;
             return response;
         }

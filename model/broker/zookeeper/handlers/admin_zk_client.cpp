@@ -85,7 +85,7 @@ Decision<void> AdminZkClient::check_is_new(const std::string& topic) {
     const znodes::Reply all =
         broker_.zookeeper->client.call(fiber_, znodes::Request::get_children(znodes::kTopicsPath));
     if (!all.ok()) return zookeeper_failure(all);
-    if (std::ranges::count(all.children, topic) > 0) return topic_exists(topic);
+    if (sim::contains(all.children, topic)) return topic_exists(topic);
     for (const std::string& other : all.children) {
         if (!metadata::names_collide(topic, other)) continue;
         return metadata::refuse(

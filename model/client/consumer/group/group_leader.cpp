@@ -31,7 +31,7 @@ void keep_old_claims(group::ClientAssignment& assignment,
         if (claims.generation == latest) continue;
         auto& assigned = assignment[member];
         for (const TopicPartition& partition : claims.owned_partitions) {
-            const bool has_it = std::ranges::find(assigned, partition) != assigned.end();
+            const bool has_it = sim::contains(assigned, partition);
             if (!has_it) assigned.push_back(partition);
         }
     }

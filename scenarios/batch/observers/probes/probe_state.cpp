@@ -121,12 +121,12 @@ constexpr Memory kMemories[]{
 }  // namespace
 
 bool ProbeState::is_fenced(std::int32_t broker) const {
-    return std::ranges::find(fenced_brokers, broker) != fenced_brokers.end();
+    return sim::contains(fenced_brokers, broker);
 }
 
 bool ProbeState::has_lost_power(sim::ProcessId process) const {
     const std::optional<sim::HostId> host = processes.at(process).host;
-    return host && std::ranges::find(power_losses, *host) != power_losses.end();
+    return host && sim::contains(power_losses, *host);
 }
 
 bool ProbeState::is_committing(sim::NameId group) const {

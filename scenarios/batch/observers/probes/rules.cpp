@@ -152,9 +152,7 @@ constexpr Rule kProbeRules[]{
     rule<model::OffsetCommitEnded>(
         "groups.commit-fenced",
         "an offset commit failed, because the group had replaced or removed the member",
-        [](const auto& fact) {
-            return std::ranges::find(kFencingErrors, fact.error) != kFencingErrors.end();
-        }),
+        [](const auto& fact) { return sim::contains(kFencingErrors, fact.error); }),
     rule<model::OffsetCommitEnded>(
         "groups.commit-unknown", "a consumer did not learn whether its offsets were committed",
         [](const auto& fact) { return fact.outcome == model::CommitOutcome::kUnknown; }),

@@ -349,7 +349,7 @@ std::vector<FileError> keep_simulated_keys(Deployment& deployment) {
         const bool has_source = source < deployment.sources.size();
         const FileError error{.path = has_source ? deployment.sources[source].path : "",
                               .message = owner + canonical.error().message};
-        if (std::ranges::count(errors, error) == 0) errors.push_back(error);
+        if (!sim::contains(errors, error)) errors.push_back(error);
     };
     for (Node& node : deployment.nodes) keep(node.config, kBroker, 0, "");
     // Cache the filtered configurations, because thousands of topics usually share a few

@@ -314,7 +314,7 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
         groups, [&](std::size_t group) { return !cluster.groups[group].is_internal; });
     for (std::size_t i = 0; names_a_topic && i < cluster.groups.size(); ++i) {
         const TopicGroup& group = cluster.groups[i];
-        if (group.is_internal || std::ranges::count(groups, i) > 0) continue;
+        if (group.is_internal || sim::contains(groups, i)) continue;
         unharmed.insert(group.names.begin(), group.names.end());
         if (group.has_new_topics) unharmed.insert("");
     }

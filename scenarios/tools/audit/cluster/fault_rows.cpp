@@ -142,7 +142,7 @@ private:
         return sim::Duration::milliseconds(random_.between(least * 1000, most * 1000));
     }
     Victim named(const std::string& name) const {
-        return {name, std::ranges::count(cluster_.without_volume, name) == 0};
+        return {name, !sim::contains(cluster_.without_volume, name)};
     }
     Victim one_among(Target target, const std::vector<std::string>& names) const {
         return {std::move(target), std::ranges::all_of(names, [&](const std::string& name) {

@@ -468,7 +468,7 @@ sim::Result<SmallCluster, std::vector<FileError>> small_cluster_of(const Deploym
         for (const FileError& each : scenario.error()) {
             const FileError error{.path = fmt::format("{}", fmt::join(paths, ", ")),
                                   .message = each.message};
-            if (std::ranges::count(errors, error) == 0) errors.push_back(error);
+            if (!sim::contains(errors, error)) errors.push_back(error);
         }
         return sim::Failure(std::move(errors));
     }

@@ -124,7 +124,7 @@ bool read_topics_of_command(const ComposeService& service, std::string command, 
     for (auto call = std::ranges::find_if(words, is_tool); call != words.end();) {
         const auto end = std::find_if(call + 1, words.end(), is_tool);
         const std::span<const std::string> options(std::exchange(call, end), end);
-        if (std::ranges::count(options, "--create") == 0) continue;
+        if (!sim::contains(options, "--create")) continue;
         Topic topic{.name = "created-by-" + service.name, .replication_factor = 0};
         for (std::size_t i = 0; i + 1 < options.size(); ++i) {
             const std::string& value = options[i + 1];

@@ -185,8 +185,7 @@ std::vector<Place> ComposeService::places_of_volume(const std::string& folder) c
     const std::string volume = name + "-" + folder.substr(folder.rfind('/') + 1) + "-volume";
     Place mount = place_in(*file, *node, {"volumes", "-"}, volume + ":" + folder);
     for (const Yaml& each : (*node)["volumes"].children) {
-        if (std::ranges::count(parts_of(each.text + each["target"].text, ':'), folder) == 0)
-            continue;
+        if (!sim::contains(parts_of(each.text + each["target"].text, ':'), folder)) continue;
         mount = place_in(*file, each, {}, volume + ":" + folder);
     }
     // A list that starts above this service is shared through a YAML anchor. Editing such a list

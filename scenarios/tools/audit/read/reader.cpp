@@ -82,7 +82,7 @@ void note_unknown_key(Reading& reading, model::config::Scope scope, const Writte
 
 void Reading::refuse(const std::string& path, int line, std::string message) {
     FileError error{path, line, line == 0 ? 0 : 1, std::move(message)};
-    if (errors.size() < 20 && std::ranges::count(errors, error) == 0) errors.push_back(error);
+    if (errors.size() < 20 && !sim::contains(errors, error)) errors.push_back(error);
 }
 
 void Reading::assume(Note::Weight weight, std::string text, const std::string& path, int line) {

@@ -112,7 +112,7 @@ private:
         std::vector<std::int32_t>& replicas = topic_->assignment.emplace_back();
         for (const std::string& text : listed) {
             const auto id = model::config::read_number(text).value_or(-1);
-            if (id < 0 || id > INT32_MAX || std::ranges::count(replicas, id) > 0) break;
+            if (id < 0 || id > INT32_MAX || sim::contains(replicas, id)) break;
             replicas.push_back(static_cast<std::int32_t>(id));
         }
         if (replicas.empty() || replicas.size() != listed.size()) {

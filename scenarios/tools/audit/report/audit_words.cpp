@@ -55,7 +55,7 @@ std::string topics_in_all(const AuditResult& result, Place place) {
     std::int64_t own = 0, all = 0;
     for (std::size_t index = 0; index < result.groups.size(); ++index) {
         const auto harms = [&](const Row& row) {
-            return std::ranges::count(row.cells[place.harm].groups, index) > 0;
+            return sim::contains(row.cells[place.harm].groups, index);
         };
         const TopicGroup& group = result.groups[index];
         if (group.is_internal) continue;

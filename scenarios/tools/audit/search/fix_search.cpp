@@ -156,7 +156,7 @@ void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
     for (const std::size_t candidate : all) {
         std::vector<Goal*> users;
         for (Goal& each : goals_) {
-            if (std::ranges::count(each.fix, candidate) > 0) users.push_back(&each);
+            if (sim::contains(each.fix, candidate)) users.push_back(&each);
         }
         const auto is_as_bad = [&](const Goal* user) { return user->harm <= goal.harm; };
         if (std::ranges::any_of(users, is_as_bad)) continue;

@@ -142,7 +142,7 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
             {.caveat = {}, .summary = unexplained->summary, .workaround = {}, .fault = {}});
     }
     constexpr std::array kCheckedEndings{kHeld, kViolated, kUndecided, kIdleFault};
-    if (std::ranges::count(kCheckedEndings, outcome.ending) == 0) {
+    if (!sim::contains(kCheckedEndings, outcome.ending)) {
         run.why_unchecked = outcome.why.empty() ? "the simulation crashed" : outcome.why;
         return run;
     }

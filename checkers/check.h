@@ -42,14 +42,12 @@ struct CheckerSetOptions {
 
 /// Observes each event of a run, and reports at the end which guarantees held. A CheckerSet must
 /// exist before the first event of the run. Its memory and time are linear in the number of events.
-class CheckerSet final : public sim::TraceSubscriber {
+class CheckerSet final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Subscribes to the trace.
     /// Requires: The trace must outlive this object.
     CheckerSet(RunConfig setup, sim::Trace& trace, CheckerSetOptions options = {});
     ~CheckerSet() override;
-    CheckerSet(const CheckerSet&) = delete;
-    CheckerSet& operator=(const CheckerSet&) = delete;
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override { return is_run_of_sends(run); }

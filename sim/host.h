@@ -23,12 +23,10 @@ struct HostOptions {
 };
 
 /// A machine: a disk, a clock, a network address (its id), and processes.
-class Host {
+class Host : NonCopyable {
 public:
     Host(Simulation& simulation, HostId id, HostOptions options);
     ~Host();
-    Host(const Host&) = delete;
-    Host& operator=(const Host&) = delete;
 
     HostId id() const { return id_; }
     const std::string& name() const { return name_; }

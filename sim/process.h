@@ -57,11 +57,9 @@ private:
 /// runs the process's body, and ends when the body returns or the process is killed.
 /// Invariant: at most one incarnation runs. The next one runs the same body and keeps only the
 /// host's disk.
-class Process {
+class Process : NonCopyable {
 public:
     Process(Host& host, ProcessId id, std::string name, FiberBody body);
-    Process(const Process&) = delete;
-    Process& operator=(const Process&) = delete;
 
     ProcessId id() const { return id_; }
     const std::string& name() const { return name_; }

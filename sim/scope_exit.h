@@ -2,15 +2,15 @@
 
 #include <utility>
 
+#include "sim/non_copyable.h"
+
 namespace assize::sim {
 
 /// Calls a function at the end of its scope, also when a killed fiber unwinds.
 template <class Function>
-class ScopeExit {
+class ScopeExit : NonCopyable {
 public:
     explicit ScopeExit(Function function) : function_(std::move(function)) {}
-    ScopeExit(const ScopeExit&) = delete;
-    ScopeExit& operator=(const ScopeExit&) = delete;
     ~ScopeExit() { function_(); }
 
 private:

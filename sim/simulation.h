@@ -59,13 +59,11 @@ public:
 /// A run depends only on the options and on the code that sets it up: the same seed gives the same
 /// trace, byte for byte. A thread can run several simulations one after another, but only one can
 /// exist in it at a time.
-class Simulation final : public InvariantContext {
+class Simulation final : public InvariantContext, NonCopyable {
 public:
     explicit Simulation(SimulationOptions options);
     /// Kills all fibers; destructors on their stacks run.
     ~Simulation() override;
-    Simulation(const Simulation&) = delete;
-    Simulation& operator=(const Simulation&) = delete;
 
     Host& add_host(HostOptions options);
     Host& host(HostId id) { return *hosts_[id.value()]; }

@@ -17,6 +17,7 @@
 #include "sim/containers.h"
 #include "sim/fact.h"
 #include "sim/id.h"
+#include "sim/non_copyable.h"
 #include "sim/running_hash.h"
 #include "sim/time.h"
 
@@ -121,12 +122,8 @@ public:
 ///
 /// The trace itself keeps only a 64-bit hash of the canonical bytes of all facts and names;
 /// subscribers see the facts. Invariant: ids count up from 1 without a gap.
-class Trace {
+class Trace : NonCopyable {
 public:
-    Trace() = default;
-    Trace(const Trace&) = delete;
-    Trace& operator=(const Trace&) = delete;
-
     template <Fact F>
     EventId emit(Instant at, std::optional<Emitter> emitter, const F& fact, const About& about) {
         last_ += 1;

@@ -31,15 +31,13 @@ struct FileError {
 ///
 /// While it is written, the file is called `<name>.part`; finish() renames it. The destructor
 /// removes an unfinished file.
-class TraceFile final : public TraceSubscriber {
+class TraceFile final : public TraceSubscriber, NonCopyable {
 public:
     /// Subscribes to the trace. Requires: the trace outlives the file.
     /// Fails: the file cannot be created.
     static Result<std::unique_ptr<TraceFile>, FileError> create(const std::filesystem::path& path,
                                                                 Trace& trace);
     ~TraceFile() override;
-    TraceFile(const TraceFile&) = delete;
-    TraceFile& operator=(const TraceFile&) = delete;
 
     void on_event(const Event& event) override;
     bool takes_run(const Event&) override { return true; }

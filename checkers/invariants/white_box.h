@@ -42,15 +42,13 @@ namespace assize::checkers {
 /// Memory: 56 bytes for each batch that a leader wrote. In addition, each replica needs 32 bytes
 /// for the position of each batch, 24 bytes for each batch of an idempotent producer, and space for
 /// the epochs of its offsets.
-class WhiteBox final : public sim::TraceSubscriber {
+class WhiteBox final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Subscribes to the trace. `on_violation` is called as soon as a violation is found, and may
     /// stop the run.
     /// Requires: `trace` outlives this object.
     explicit WhiteBox(sim::Trace& trace, Violations::Callback on_violation = {});
     ~WhiteBox() override;
-    WhiteBox(const WhiteBox&) = delete;
-    WhiteBox& operator=(const WhiteBox&) = delete;
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override { return !router_.has_routes(run.kind); }

@@ -79,17 +79,14 @@ enum class Answers : std::uint8_t {
 /// Checks one guarantee and returns the result at the end of the run. To receive events during the
 /// run, a checker defines the function `on_event` (see router.h). The RunState receives each event
 /// before the checker does. Memory and time are linear in the number of events.
-class PropertyChecker {
+class PropertyChecker : sim::NonCopyable {
 public:
-    PropertyChecker() = default;
-    virtual ~PropertyChecker() = default;
-    PropertyChecker(const PropertyChecker&) = delete;
-    PropertyChecker& operator=(const PropertyChecker&) = delete;
-
-    /// Returns the result of the check. The function is called once after the last event. If
-    /// answers() permits it, the function is also called during the run. Such a call must not
-    /// change any state, and the ledger is still incomplete at that time.
-    virtual Findings finish(const RunState& run) = 0;
+    virtual ~
+        /// Returns the result of the check. The function is called once after the last event. If
+        /// answers() permits it, the function is also called during the run. Such a call must not
+        /// change any state, and the ledger is still incomplete at that time.
+        virtual Findings
+        finish(const RunState& run) = 0;
     virtual Answers answers() const { return Answers::kOnlyAtTheEnd; }
 
     /// Returns true if the run should continue, because the checker is waiting for something that

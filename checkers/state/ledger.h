@@ -39,7 +39,7 @@ namespace assize::checkers::state {
 /// Time is linear in the number of records. Memory is linear in the number of batches and distinct
 /// keys. Each record of a batch adds a few bytes (see PackedVector).
 /// Source: docs/kafka/invariants.md#histories-of-clients.
-class Ledger {
+class Ledger : sim::NonCopyable {
 public:
     using FactsOfLogs =
         EventOf<model::BatchAppended, model::HighWatermarkMoved, model::LogStartMoved,
@@ -68,8 +68,6 @@ public:
     /// The arguments must outlive this object. `history` must receive each event before the ledger
     /// does.
     Ledger(const sim::Trace& trace, ClusterHistory& history) : trace_(trace), history_(history) {}
-    Ledger(const Ledger&) = delete;
-    Ledger& operator=(const Ledger&) = delete;
 
     /// A callback that returns true if a partition, such as "orders-0", may be compacted. If the
     /// callback is not set, we assume that no partition is compacted.

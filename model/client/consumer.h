@@ -38,7 +38,7 @@ class GroupParticipant;
 /// Requires: destroyed by the fiber that created it. Without close() that is like a crash of the
 /// process: the group detects it by `session.timeout.ms`.
 /// Source: Kafka, KafkaConsumer.
-class Consumer {
+class Consumer : sim::NonCopyable {
 public:
     using CommitResult = sim::Result<void, ConsumerError>;
     using OnCommitted = std::function<void(const CommitResult&)>;
@@ -48,8 +48,6 @@ public:
     Consumer(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::ConsumerConfig config,
              std::optional<PlantedBug> bug = std::nullopt);
     ~Consumer();
-    Consumer(const Consumer&) = delete;
-    Consumer& operator=(const Consumer&) = delete;
 
     /// Reads only these partitions from now on. Partitions that it read before keep their
     /// positions.

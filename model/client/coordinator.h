@@ -39,7 +39,7 @@ struct CoordinatorOptions {
 /// is not the coordinator any more. Any number of fibers can use it; a fiber of its own looks it
 /// up, and continues after a caller has timed out. Source: Kafka, AbstractCoordinator and
 /// CoordinatorRequestManager.
-class Coordinator {
+class Coordinator : sim::NonCopyable {
 public:
     using Connection = std::shared_ptr<rpc::Client>;
 
@@ -52,8 +52,6 @@ public:
           options_(options),
           random_(random),
           lookups_(owner) {}
-    Coordinator(const Coordinator&) = delete;
-    Coordinator& operator=(const Coordinator&) = delete;
 
     const std::string& group() const { return group_; }
     bool is_for_zookeeper() const { return options_.storage == config::OffsetsStorage::kZooKeeper; }

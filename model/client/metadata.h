@@ -76,7 +76,7 @@ MetadataOptions metadata_options(const C& config) {
 /// deleted and created again, which the topic id shows.
 /// Source: Kafka, clients' Metadata and ProducerMetadata. Departs: each request lists all topics,
 /// while Kafka's producer requests new ones separately.
-class Metadata {
+class Metadata : sim::NonCopyable {
 public:
     Metadata(Connections& connections, MetadataOptions options, sim::Random random)
         : connections_(connections),
@@ -84,8 +84,6 @@ public:
           backoff_(options.retry_backoff, options.retry_backoff_max),
           random_(random),
           redraws_(random.split("redraws")) {}
-    Metadata(const Metadata&) = delete;
-    Metadata& operator=(const Metadata&) = delete;
 
     /// Refreshes stale or old metadata. One fiber runs it until the client ends.
     void run(sim::Fiber& fiber);

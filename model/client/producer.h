@@ -36,12 +36,10 @@ namespace assize::model::client {
 /// Requires: destroyed by the fiber that created it.
 /// Source: Kafka, KafkaProducer. Departs: versions are not negotiated; an idempotent producer
 /// requests its producer id when it has the first batch.
-class Producer {
+class Producer : sim::NonCopyable {
 public:
     /// `bootstrap`: addresses of some brokers; not empty.
     Producer(sim::Fiber& owner, std::vector<sim::Address> bootstrap, config::ProducerConfig config);
-    Producer(const Producer&) = delete;
-    Producer& operator=(const Producer&) = delete;
 
     const config::ProducerConfig& config() const { return config_; }
 

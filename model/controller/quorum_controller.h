@@ -71,11 +71,9 @@ struct ControllerOptions {
 /// Requests are handled one at a time, between two waits: they queue only behind a delayed event.
 /// Source: QuorumController. Departs: reads (ListPartitionReassignments) are answered by the active
 /// controller only; no metadata transactions are written.
-class QuorumController final : public kraft::RaftListener {
+class QuorumController final : public kraft::RaftListener, sim::NonCopyable {
 public:
     QuorumController(sim::Incarnation incarnation, ControllerOptions options);
-    QuorumController(const QuorumController&) = delete;
-    QuorumController& operator=(const QuorumController&) = delete;
 
     /// Requires: called once, before the log delivers records; the log outlives the controller.
     void write_to(RaftClient& log) { log_ = &log; }

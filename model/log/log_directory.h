@@ -26,7 +26,7 @@ class PartitionLog;
 /// Its background work (flushing rolled segments, unlinking deleted files) is done by the fiber
 /// that runs run_background().
 /// Requires: goes before its process does.
-class LogDirectory {
+class LogDirectory : sim::NonCopyable {
 public:
     struct Options {
         std::string path;
@@ -39,8 +39,6 @@ public:
           path_(std::move(options.path)),
           broker_(options.broker),
           id_(options.id) {}
-    LogDirectory(const LogDirectory&) = delete;
-    LogDirectory& operator=(const LogDirectory&) = delete;
 
     const std::string& path() const { return path_; }
     const sim::Incarnation& incarnation() const { return incarnation_; }

@@ -55,7 +55,7 @@ struct StampingRules;
 /// Departs, for simplicity: index files are not preallocated; what Kafka does in Partition for a
 /// follower whose first batch straddles the log start is done in append_as_follower(). A fiber that
 /// is killed in the middle of a truncation, by a disk slow enough, leaves the log closed.
-class PartitionLog : public std::enable_shared_from_this<PartitionLog> {
+class PartitionLog : public std::enable_shared_from_this<PartitionLog>, sim::NonCopyable {
 public:
     template <class T>
     using Result = sim::Result<T, wire::ErrorCode>;
@@ -68,8 +68,6 @@ public:
                                                          const std::string& path,
                                                          const PartitionLogOptions& options);
     ~PartitionLog();
-    PartitionLog(const PartitionLog&) = delete;
-    PartitionLog& operator=(const PartitionLog&) = delete;
 
     const TopicPartition& partition() const { return partition_; }
     const Uuid& topic_id() const { return topic_id_; }  // Zero: unknown.

@@ -10,11 +10,9 @@ namespace assize::model::log {
 
 /// A change that leaves the log inconsistent if it is interrupted, by a disk error or because its
 /// fiber was killed while it waited for a slow disk. The log is closed then.
-class PartitionLog::Change {
+class PartitionLog::Change : sim::NonCopyable {
 public:
     explicit Change(PartitionLog& log) : log_(log) {}
-    Change(const Change&) = delete;
-    Change& operator=(const Change&) = delete;
     ~Change() {
         if (!done_) log_.closed_ = true;
     }

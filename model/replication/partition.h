@@ -69,14 +69,12 @@ struct OffsetQuery {
 /// Source: Kafka, Partition.scala. Departs: a fetch reads without a lock, and checks the role again
 /// afterwards; each new leader epoch resets the state of the followers, while Kafka keeps it if the
 /// leader stays.
-class Partition : public std::enable_shared_from_this<Partition> {
+class Partition : public std::enable_shared_from_this<Partition>, sim::NonCopyable {
 public:
     template <class T>
     using Result = sim::Result<T, wire::ErrorCode>;
 
     Partition(TopicPartition partition, Uuid topic_id, const PartitionContext& context);
-    Partition(const Partition&) = delete;
-    Partition& operator=(const Partition&) = delete;
     ~Partition();
 
     const TopicPartition& partition() const { return partition_; }

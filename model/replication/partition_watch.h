@@ -8,6 +8,7 @@
 
 #include "model/types.h"
 #include "sim/fiber.h"
+#include "sim/non_copyable.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
 
@@ -62,12 +63,8 @@ using IdleWatchList =
 
 /// A fiber that waits for progress in any of several partitions. Only progress wakes it, and the
 /// result of wait() tells which partitions to read. Allocated on the stack of the fiber.
-class WaitingFiber {
+class WaitingFiber : sim::NonCopyable {
 public:
-    WaitingFiber() = default;
-    WaitingFiber(const WaitingFiber&) = delete;
-    WaitingFiber& operator=(const WaitingFiber&) = delete;
-
     /// Creates a watch for each of `count` partitions, not yet in any list. Requires: called once.
     void make_watches(std::size_t count);
     PartitionWatch& watch(std::size_t index) { return watches_[index]; }

@@ -28,7 +28,7 @@ namespace assize::model::replication {
 /// If logs diverge, the leader's response has the offset, and the log is truncated before the next
 /// fetch. An error delays its partition, or all if the broker does not respond.
 /// Source: Kafka, AbstractFetcherThread, ReplicaFetcherThread; KIP-101, KIP-227, KIP-595.
-class ReplicaFetcher {
+class ReplicaFetcher : sim::NonCopyable {
 public:
     struct Options {
         sim::Incarnation incarnation;
@@ -40,8 +40,6 @@ public:
     };
 
     ReplicaFetcher(Options options, BrokerEpoch broker_epoch);
-    ReplicaFetcher(const ReplicaFetcher&) = delete;
-    ReplicaFetcher& operator=(const ReplicaFetcher&) = delete;
 
     BrokerId leader() const { return options_.leader; }
     void set_broker_epoch(BrokerEpoch epoch) { broker_epoch_ = epoch; }

@@ -131,11 +131,9 @@ private:
 /// It has no fiber of its own. Requires: no fiber is in one of its functions when it is destroyed.
 /// Source: Kafka, NetworkClient. Departs: the end of a connection is noticed only by fibers that
 /// send or wait; versions follow from ClientOptions::release, without an ApiVersions request.
-class Client {
+class Client : sim::NonCopyable {
 public:
     Client(sim::Address to, ClientOptions options) : to_(to), options_(std::move(options)) {}
-    Client(const Client&) = delete;
-    Client& operator=(const Client&) = delete;
     ~Client() { close(); }
 
     sim::Address address() const { return to_; }

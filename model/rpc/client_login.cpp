@@ -18,7 +18,7 @@ namespace assize::model::rpc {
 
 /// One SASL exchange on a link, which may have unanswered requests: their responses come first.
 /// Unless it succeeds, it closes the link, also if its fiber is killed.
-class Client::Login {
+class Client::Login : sim::NonCopyable {
 public:
     Login(Client& client, std::shared_ptr<Link> link, sim::Deadline deadline)
         : client_(client), link_(std::move(link)), deadline_(deadline) {
@@ -27,8 +27,6 @@ public:
     ~Login() {
         if (link_->is_logging_in()) link_->fail(RpcError::kDisconnected, std::nullopt);
     }
-    Login(const Login&) = delete;
-    Login& operator=(const Login&) = delete;
 
     /// Returns the lifetime of the session; zero if it has no end.
     sim::Result<sim::Duration, RpcError> run(sim::Fiber& fiber) {

@@ -32,15 +32,13 @@ std::vector<std::string> lines_of(std::string_view told) {
 }
 
 // A parsed graph with its layout.
-class Graph {
+class Graph : sim::NonCopyable {
 public:
     Graph(GVC_t* context, const std::string& dot)
         : context_(context), graph_(agmemread(dot.c_str())) {
         // The "nop2" engine keeps the given positions of nodes and edges.
         laid_out_ = graph_ != nullptr && gvLayout(context_, graph_, "nop2") == 0;
     }
-    Graph(const Graph&) = delete;
-    Graph& operator=(const Graph&) = delete;
     ~Graph() {
         if (laid_out_) gvFreeLayout(context_, graph_);
         if (graph_ != nullptr) agclose(graph_);

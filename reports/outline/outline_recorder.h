@@ -16,7 +16,7 @@ namespace assize::reports {
 /// Records a summary of a run (RunOutline), including the run's key events. Key events are the
 /// events that every timeline shows, such as faults and leader changes. The tables in reports/words
 /// say which kinds of events are key events.
-class OutlineRecorder final : public sim::TraceSubscriber {
+class OutlineRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// The following constants limit how many events of one kind are kept. If a kind exceeds its
     /// limit, half of the kept events come from the start of the run, and half from the end.
@@ -30,8 +30,6 @@ public:
     /// Requires: the trace and the outline outlive this object.
     OutlineRecorder(sim::Trace& trace, RunOutline& outline);
     ~OutlineRecorder() override;
-    OutlineRecorder(const OutlineRecorder&) = delete;
-    OutlineRecorder& operator=(const OutlineRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override;

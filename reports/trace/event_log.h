@@ -172,13 +172,11 @@ private:
 void add_event(EventLog& log, const sim::Event& event, const sim::Trace& trace);
 
 /// Records the events of a run into a log.
-class EventRecorder final : public sim::TraceSubscriber {
+class EventRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Subscribes to the trace. Requires: the trace and the log outlive this object.
     EventRecorder(sim::Trace& trace, EventLog& log);
     ~EventRecorder() override;
-    EventRecorder(const EventRecorder&) = delete;
-    EventRecorder& operator=(const EventRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
 

@@ -1,16 +1,16 @@
 #pragma once
 
+#include "sim/non_copyable.h"
+
 namespace assize::scenarios {
 
 /// Handles Ctrl-C (SIGINT, SIGTERM, SIGHUP) while this object exists. The first signal asks the
 /// program to stop. The second signal ends the program and its ChildProcess. If guards are nested,
 /// only the outermost guard has an effect.
-class InterruptGuard {
+class InterruptGuard : sim::NonCopyable {
 public:
     InterruptGuard();
     ~InterruptGuard();
-    InterruptGuard(const InterruptGuard&) = delete;
-    InterruptGuard& operator=(const InterruptGuard&) = delete;
 
     static bool is_interrupt_requested();
 };

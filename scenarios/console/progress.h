@@ -6,19 +6,18 @@
 
 #include "scenarios/console/common_options.h"
 #include "scenarios/os/stopwatch.h"
+#include "sim/non_copyable.h"
 
 namespace assize::scenarios {
 
 /// Shows progress on standard error. On a terminal, one line is updated in place. Otherwise, a new
 /// line is printed periodically. Nothing is shown during the first second.
-class ProgressLine {
+class ProgressLine : sim::NonCopyable {
 public:
     /// Requires: `common` outlives this object.
     ProgressLine(const CommonOptions& common, std::string what);
     /// Removes the line from the terminal.
     ~ProgressLine();
-    ProgressLine(const ProgressLine&) = delete;
-    ProgressLine& operator=(const ProgressLine&) = delete;
 
     /// Prints the progress if an update is due. Call this method often. It calls `how_far` only
     /// when it prints.

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "reports/words/quoting.h"
+#include "sim/non_copyable.h"
 #include "sim/result.h"
 
 namespace assize::scenarios {
@@ -61,12 +62,9 @@ struct ChildOptions {
 /// orphans. The guardian kills the program and all its descendants in three cases: when the program
 /// exits, when this object is destroyed, and when the thread that started the program ends (even by
 /// SIGKILL).
-class ChildProcess {
+class ChildProcess : sim::NonCopyable {
 public:
-    ChildProcess() = default;
     ~ChildProcess();
-    ChildProcess(const ChildProcess&) = delete;
-    ChildProcess& operator=(const ChildProcess&) = delete;
 
     /// Starts the program. Call this at most once.
     /// Fails: The program cannot be started. The message contains the operating system's error.

@@ -54,14 +54,12 @@ constexpr std::string_view to_string(FaultStatus::State state) {
 /// A target may not exist at the planned time, for example the leader of an offline partition. The
 /// fault is then retried every 10 ms until the faults phase ends. The duration is measured from the
 /// actual start. errors() and idle() list all faults that had no effect.
-class FaultDriver final : public sim::TraceSubscriber {
+class FaultDriver final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Requires: The arguments must outlive this object, and this object must exist as long as the
     /// simulation runs.
     FaultDriver(World& world, Operator& by, bool sees_nodes);
     ~FaultDriver() override;
-    FaultDriver(const FaultDriver&) = delete;
-    FaultDriver& operator=(const FaultDriver&) = delete;
 
     /// Returns true if a fault of the plan selects responses by their API. The driver must then
     /// watch all requests from the start of the warm-up, because only the request shows a

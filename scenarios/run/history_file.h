@@ -32,14 +32,12 @@ namespace assize::scenarios {
 /// Later events can change earlier lines, so the operations are kept in a ScratchFile until the run
 /// has ended. Only the open operations, the assignments, the faults and eight bytes for each send
 /// are kept in memory.
-class HistoryRecorder final : public sim::TraceSubscriber {
+class HistoryRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Subscribes to the trace. The recorder gives up after `sends_max` sends.
     /// Requires: `trace` must outlive this object.
     explicit HistoryRecorder(sim::Trace& trace, std::size_t sends_max = SIZE_MAX);
     ~HistoryRecorder() override;
-    HistoryRecorder(const HistoryRecorder&) = delete;
-    HistoryRecorder& operator=(const HistoryRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
     bool takes_run(const sim::Event& run) override;

@@ -25,13 +25,11 @@ class ExternalClients;
 
 /// The cluster and the clients of a plan within a simulation. Each node and each client has its own
 /// host. Hosts and processes are identified by names such as "broker-1" or "producer-1".
-class World {
+class World : sim::NonCopyable {
 public:
     /// `date_shift` must be the date shift that the simulation was created with.
     World(sim::Simulation& simulation, const Plan& plan, std::unique_ptr<ClusterUnderTest> cluster,
           sim::Duration date_shift);
-    World(const World&) = delete;
-    World& operator=(const World&) = delete;
 
     sim::Simulation& simulation() const { return simulation_; }
     ClusterUnderTest& cluster() const { return *cluster_; }

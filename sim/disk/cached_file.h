@@ -34,13 +34,11 @@ enum class SyncOutcome : std::uint8_t {
 /// Source: Linux's page cache; fsync(2); Rebello et al., "Can Applications Recover from fsync
 /// Failures?" (2020). Departs: data is written back only by a sync; after a power loss, unsynced
 /// data survives at random.
-class CachedFile {
+class CachedFile : NonCopyable {
 public:
     /// A file that a path refers to.
     CachedFile(Space& space, std::string path)
         : space_(space), path_(std::move(path)), counted_in_(space.count()) {}
-    CachedFile(const CachedFile&) = delete;
-    CachedFile& operator=(const CachedFile&) = delete;
 
     /// Returns the path of the file, or its last path if it was unlinked.
     const std::string& path() const { return path_; }

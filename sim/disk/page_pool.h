@@ -8,6 +8,8 @@
 #include <optional>
 #include <vector>
 
+#include "sim/non_copyable.h"
+
 namespace assize::sim {
 
 inline constexpr std::size_t kPageBytes = 4096;
@@ -20,7 +22,7 @@ using PageBytes = std::array<std::byte, kPageBytes>;
 /// The memory comes in slabs that grow with use, up to the size of huge pages: touching new memory
 /// 4 KiB at a time would cost more than all other work of a disk. Freed pages are used again.
 /// Requires: outlives the buffers taken from it.
-class PagePool {
+class PagePool : NonCopyable {
     struct Frame {
         PageBytes bytes;
         PagePool* pool;
@@ -59,10 +61,6 @@ public:
 
         std::unique_ptr<Frame, Release> frame_;
     };
-
-    PagePool() = default;
-    PagePool(const PagePool&) = delete;
-    PagePool& operator=(const PagePool&) = delete;
 
     /// Returns an uninitialized page.
     Buffer take();

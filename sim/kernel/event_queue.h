@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "sim/non_copyable.h"
 #include "sim/time.h"
 #include "sim/wide_integer.h"
 
@@ -50,7 +51,7 @@ struct PostingOrder {
 /// the root, which the next push fills: an event that posts its successor sifts once and reuses the
 /// slot.
 /// Limits: 2^24 pending events, 2^40 events for each PostingOrder.
-class EventQueue {
+class EventQueue : NonCopyable {
 public:
     /// Handle of a posted event, to cancel it.
     class Ticket {
@@ -66,8 +67,6 @@ public:
 
     /// Requires: `order` outlives the queue.
     explicit EventQueue(PostingOrder& order);
-    EventQueue(const EventQueue&) = delete;
-    EventQueue& operator=(const EventQueue&) = delete;
 
     /// Requires: `at` is not before the origin of time.
     Ticket push(Instant at, const Event& event) {

@@ -40,12 +40,10 @@ struct FiberGroup {
 /// next one itself. If none is ready, it runs events on its own stack until one is. So a message
 /// costs at most one switch, and the clock jumps from event to event.
 /// Invariant: exactly one fiber is running; `now()` never goes back.
-class Scheduler {
+class Scheduler : NonCopyable {
 public:
     Scheduler(ReadyQueue::Options order, Random random);
     ~Scheduler() { end(); }
-    Scheduler(const Scheduler&) = delete;
-    Scheduler& operator=(const Scheduler&) = delete;
 
     /// Kills and unwinds all fibers, and releases the thread. No other call may follow.
     void end();

@@ -5,6 +5,8 @@
 
 #include <boost/context/stack_context.hpp>
 
+#include "sim/non_copyable.h"
+
 namespace assize::sim::kernel {
 
 #if defined(__SANITIZE_ADDRESS__)
@@ -18,7 +20,7 @@ namespace assize::sim::kernel {
 /// Stacks for fibers, cut from slabs of address space. The first 24 576 have a guard page each, so
 /// that an overflow ends the program instead of corrupting another stack; later ones have one for
 /// each slab. Memory is committed page by page on first use: an idle fiber uses one page.
-class StackSlabs {
+class StackSlabs : NonCopyable {
 public:
 #if defined(ASSIZE_ADDRESS_SANITIZER)
     static constexpr std::size_t kStackSize = 128 * 1024;
@@ -26,10 +28,7 @@ public:
     static constexpr std::size_t kStackSize = 64 * 1024;
 #endif
 
-    StackSlabs() = default;
     ~StackSlabs();
-    StackSlabs(const StackSlabs&) = delete;
-    StackSlabs& operator=(const StackSlabs&) = delete;
 
     /// Returns the end (highest address) of a new stack, which begins kStackSize below it.
     /// Fails: std::bad_alloc if the system provides no more memory or mappings.

@@ -32,12 +32,10 @@ class Simulation;
 /// gives up, or until the host has power again and answers with a reset. The host of a paused
 /// process still accepts connections and data.
 /// Faults are rules: see rule.h, and rules/ for predefined ones.
-class Network {
+class Network : NonCopyable {
 public:
     Network(Simulation& simulation, LinkProfile usual);
     ~Network();
-    Network(const Network&) = delete;
-    Network& operator=(const Network&) = delete;
 
     /// Fails: kPortInUse, kDead.
     Result<Listener, NetworkError> listen(Fiber& fiber, Port port, ListenOptions options = {});

@@ -7,6 +7,7 @@
 
 #include "sim/id.h"
 #include "sim/network/address.h"
+#include "sim/non_copyable.h"
 #include "sim/random.h"
 #include "sim/time.h"
 
@@ -66,11 +67,8 @@ struct Verdict {
 /// it; if several rules drop it, the smallest part arrives. Each rule is called for each frame as
 /// it was sent, in order of installation and regardless of the other rules, so that its counts do
 /// not depend on them. Only on_frame() is called for traffic from a host to itself.
-class Rule {
+class Rule : NonCopyable {
 public:
-    Rule() = default;
-    Rule(const Rule&) = delete;
-    Rule& operator=(const Rule&) = delete;
     virtual ~Rule() = default;
 
     /// Called when a packet would arrive, and again after rules have changed if the packet had to

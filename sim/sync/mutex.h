@@ -5,6 +5,7 @@
 #include "sim/fiber.h"
 #include "sim/invariant.h"
 #include "sim/kernel/wait_queue.h"
+#include "sim/non_copyable.h"
 #include "sim/time.h"
 
 namespace assize::sim {
@@ -47,11 +48,9 @@ public:
     bool locked() const { return holder_ != nullptr; }
 
 private:
-    class ListenerScope {
+    class ListenerScope : NonCopyable {
     public:
         ListenerScope(Mutex& mutex, Fiber& fiber) : mutex_(mutex), fiber_(fiber) {}
-        ListenerScope(const ListenerScope&) = delete;
-        ListenerScope& operator=(const ListenerScope&) = delete;
         ~ListenerScope() {
             if (!taken_ && mutex_.holder_ == &fiber_) mutex_.hand_over();
         }

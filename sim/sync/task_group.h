@@ -4,17 +4,16 @@
 
 #include "sim/fiber.h"
 #include "sim/kernel/wait_queue.h"
+#include "sim/non_copyable.h"
 
 namespace assize::sim {
 
 /// Fibers that must not outlive a scope, since they use its objects. The destructor kills
 /// those that still run and waits until each has unwound, even while its own fiber is being
 /// unwound.
-class TaskGroup {
+class TaskGroup : NonCopyable {
 public:
     explicit TaskGroup(Fiber& owner) : owner_(owner) {}
-    TaskGroup(const TaskGroup&) = delete;
-    TaskGroup& operator=(const TaskGroup&) = delete;
     /// Requires: called by the fiber that created the group.
     ~TaskGroup();
 

@@ -21,8 +21,8 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cmake"))
 import events
 
 # Functions without state or knowledge of the simulation, for all libraries.
-STATELESS_HEADERS = ["sim/containers.h", "sim/enum_names.h", "sim/numbers.h", "sim/result.h",
-                     "sim/spelling.h", "sim/stable_sort.h", "sim/unicode.h"]
+STATELESS_HEADERS = ["sim/containers.h", "sim/enum_names.h", "sim/non_copyable.h", "sim/numbers.h",
+                     "sim/result.h", "sim/spelling.h", "sim/stable_sort.h", "sim/unicode.h"]
 # The types of the events in a trace.
 EVENT_TYPES = ["model/facts.h", "sim/facts.h", "sim/disk/facts.h", "sim/network/facts.h"]
 # The allowed includes between folders, or from a folder to single headers.

@@ -86,7 +86,7 @@ struct PartitionEvents {
 /// PartitionShadow are updated by the invariant checkers instead, because these checkers compare
 /// the states before and after an event.
 /// Memory: 32 bytes for each batch of a producer, until its topic is deleted.
-class PartitionHistory {
+class PartitionHistory : sim::NonCopyable {
 public:
     using Events =
         EventOf<model::BatchAppended, model::BecameLeader, model::LogTruncated, model::LogRestarted,
@@ -95,8 +95,6 @@ public:
 
     /// The trace must outlive this object.
     explicit PartitionHistory(const sim::Trace& trace) : trace_(trace) {}
-    PartitionHistory(const PartitionHistory&) = delete;
-    PartitionHistory& operator=(const PartitionHistory&) = delete;
 
     void on_event(const Events& event);
 

@@ -28,7 +28,7 @@ using WorldEvents = EventOfAll<sim::ProcessAndHostFacts, sim::DiskFacts, sim::Ne
 
 /// The history of all processes of a run: their starts, ends, pauses and connections, the faults of
 /// their hosts, and the nodes that they run.
-class ProcessHistory {
+class ProcessHistory : sim::NonCopyable {
 public:
     /// The events that show which node a process runs.
     using NodeEvents = EventOf<model::BatchAppended, model::LogCreated, model::LogLoaded,
@@ -107,8 +107,6 @@ public:
 
     /// The trace must outlive this object.
     explicit ProcessHistory(const sim::Trace& trace) : trace_(trace) {}
-    ProcessHistory(const ProcessHistory&) = delete;
-    ProcessHistory& operator=(const ProcessHistory&) = delete;
 
     void on_event(const Events& event);
 

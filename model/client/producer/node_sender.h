@@ -20,7 +20,7 @@ namespace assize::model::client {
 /// Sends batches to one broker, with at most max.in.flight.requests.per.connection unanswered
 /// requests, and handles the responses. Two fibers run it until the producer ends.
 /// Source: Kafka, Sender.sendProducerData.
-class NodeSender {
+class NodeSender : sim::NonCopyable {
 public:
     NodeSender(BrokerId broker, const config::ProducerConfig& config,
                std::shared_ptr<rpc::Client> connection, const Metadata& metadata,
@@ -33,8 +33,6 @@ public:
           accumulator_(accumulator),
           completion_(completion),
           transactions_(transactions) {}
-    NodeSender(const NodeSender&) = delete;
-    NodeSender& operator=(const NodeSender&) = delete;
 
     void send_all(sim::Fiber& fiber);
     void take_answers(sim::Fiber& fiber);

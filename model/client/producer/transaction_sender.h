@@ -27,7 +27,7 @@ namespace assize::model::client {
 /// changes. One fiber runs it until the producer ends.
 /// Source: Kafka, Sender.maybeSendAndPollTransactionalRequest. Departs: requests the level of
 /// transaction.version only from the coordinator, once each time that it was looked up.
-class TransactionSender {
+class TransactionSender : sim::NonCopyable {
 public:
     /// `wake_senders` is called when batches that had to wait can be sent.
     /// Requires: destroyed by the fiber `owner`.
@@ -43,8 +43,6 @@ public:
           completion_(completion),
           wake_senders_(std::move(wake_senders)),
           random_(random) {}
-    TransactionSender(const TransactionSender&) = delete;
-    TransactionSender& operator=(const TransactionSender&) = delete;
 
     void run(sim::Fiber& fiber);
     /// Waits for the result of a call. Fails with kUnknown past the deadline.

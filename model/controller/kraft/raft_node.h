@@ -14,6 +14,7 @@
 #include "model/types.h"
 #include "model/wire/bytes.h"
 #include "sim/fiber.h"
+#include "sim/non_copyable.h"
 #include "sim/result.h"
 #include "sim/sync/condition.h"
 #include "sim/time.h"
@@ -46,7 +47,7 @@ class RaftMachine;
 /// only once); no reconfiguration (KIP-853): a voter is identified by its id, and still
 /// counts with a new disk; the transport knows the endpoints of the voters, so none are
 /// missing.
-class RaftNode {
+class RaftNode : sim::NonCopyable {
 public:
     /// Reads the state from disk. Fails: the error of the directory.
     /// Requires: the directory and the listener outlive the node.
@@ -54,8 +55,6 @@ public:
         sim::Fiber& fiber, log::LogDirectory& directory, RaftOptions options,
         RaftListener& listener);
     ~RaftNode();
-    RaftNode(const RaftNode&) = delete;
-    RaftNode& operator=(const RaftNode&) = delete;
 
     enum class End : std::uint8_t {
         kShutDown,  // After shut_down().

@@ -52,13 +52,11 @@ using ElectionResults = std::map<TopicPartition, sim::Result<BrokerId, metadata:
 /// Source: Kafka 3.9, KafkaController. Departs: requests that are in the queue when the session
 /// expires all get NOT_CONTROLLER, where Kafka leaves some without a response; changes of a
 /// broker's endpoints within one registration are not watched.
-class KafkaController {
+class KafkaController : sim::NonCopyable {
 public:
     /// Requires: `zookeeper` outlives the controller.
     KafkaController(sim::Incarnation incarnation, znodes::KafkaZkClient& zookeeper,
                     Options options);
-    KafkaController(const KafkaController&) = delete;
-    KafkaController& operator=(const KafkaController&) = delete;
 
     /// Takes part in the election, and handles events until shut_down().
     /// Requires: the broker is registered; this fiber ends before the controller is destroyed.

@@ -67,14 +67,12 @@ struct LogPlacement {
 /// all logs of all directories, one after the other; a checkpoint that would say the same as the
 /// last one is not written; the deletion of the clean shutdown mark is synced, and checkpoints are
 /// written anew after recovery, so that no power loss makes an unclean log pass for a clean one.
-class LogManager {
+class LogManager : sim::NonCopyable {
 public:
     template <class T>
     using Result = sim::Result<T, wire::ErrorCode>;
 
     LogManager(sim::Incarnation incarnation, LogManagerOptions options);
-    LogManager(const LogManager&) = delete;
-    LogManager& operator=(const LogManager&) = delete;
 
     /// Returns a cluster id in the meta.properties of a directory that differs from this broker's.
     /// Changes nothing, and skips directories that cannot be read.

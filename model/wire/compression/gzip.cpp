@@ -5,6 +5,7 @@
 
 #include "model/wire/compression/codecs.h"
 #include "sim/invariant.h"
+#include "sim/non_copyable.h"
 
 namespace assize::model::wire {
 
@@ -17,7 +18,7 @@ Bytef* input_of(std::span<const std::byte> bytes) {  // zlib only reads it.
 }
 
 /// A compressor that allocates its 256 KiB once and is reset before each use.
-class Deflater {
+class Deflater : sim::NonCopyable {
 public:
     Deflater() {
         constexpr int kMemoryLevel = 8;  // zlib's own default.
@@ -26,8 +27,6 @@ public:
         INVARIANT(made == Z_OK, "zlib has memory for a packer");
     }
     ~Deflater() { deflateEnd(&stream_); }
-    Deflater(const Deflater&) = delete;
-    Deflater& operator=(const Deflater&) = delete;
 
     std::vector<std::byte> pack(std::span<const std::byte> bytes, int level) {
         deflateReset(&stream_);
@@ -49,15 +48,13 @@ private:
     int level_ = Z_DEFAULT_COMPRESSION;
 };
 
-class Inflater {
+class Inflater : sim::NonCopyable {
 public:
     Inflater() {
         const int made = inflateInit2(&stream_, kGzipWindow);
         INVARIANT(made == Z_OK, "zlib has memory for an unpacker");
     }
     ~Inflater() { inflateEnd(&stream_); }
-    Inflater(const Inflater&) = delete;
-    Inflater& operator=(const Inflater&) = delete;
 
     Unpacked unpack(std::span<const std::byte> bytes, std::size_t limit) {
         inflateReset(&stream_);

@@ -5,6 +5,7 @@
 
 #include "model/wire/compression/codecs.h"
 #include "sim/invariant.h"
+#include "sim/non_copyable.h"
 
 namespace assize::model::wire {
 
@@ -23,15 +24,13 @@ LZ4F_preferences_t as_java_writes(std::optional<std::int32_t> level) {
 }
 
 /// Compressor with its own memory: the library's one-call function needs 16 KiB of stack.
-class Packer {
+class Packer : sim::NonCopyable {
 public:
     Packer() {
         const auto made = LZ4F_createCompressionContext(&context_, LZ4F_VERSION);
         INVARIANT(!LZ4F_isError(made), "lz4 has memory for a packer");
     }
     ~Packer() { LZ4F_freeCompressionContext(context_); }
-    Packer(const Packer&) = delete;
-    Packer& operator=(const Packer&) = delete;
 
     std::vector<std::byte> pack(std::span<const std::byte> bytes,
                                 std::optional<std::int32_t> level) {
@@ -59,15 +58,13 @@ private:
     std::size_t size_ = 0;
 };
 
-class Unpacker {
+class Unpacker : sim::NonCopyable {
 public:
     Unpacker() {
         const auto made = LZ4F_createDecompressionContext(&context_, LZ4F_VERSION);
         INVARIANT(!LZ4F_isError(made), "lz4 has memory for an unpacker");
     }
     ~Unpacker() { LZ4F_freeDecompressionContext(context_); }
-    Unpacker(const Unpacker&) = delete;
-    Unpacker& operator=(const Unpacker&) = delete;
 
     Unpacked unpack(std::span<const std::byte> bytes, std::size_t limit) {
         LZ4F_resetDecompressionContext(context_);

@@ -53,14 +53,12 @@ void accept_servers(const Member& member, sim::Listener& listener, sim::TaskGrou
 /// Makes the state of a connection the entry of its server in a map, until the registration is
 /// destroyed or a newer connection replaces the entry.
 template <class T>
-class Registration {
+class Registration : sim::NonCopyable {
 public:
     Registration(std::map<ServerId, T*>& map, ServerId server, T& state)
         : map_(map), state_(&state) {
         map[server] = state_;
     }
-    Registration(const Registration&) = delete;
-    Registration& operator=(const Registration&) = delete;
     ~Registration() {
         std::erase_if(map_, [&](const auto& entry) { return entry.second == state_; });
     }

@@ -10,12 +10,10 @@ namespace assize::scenarios {
 
 /// Records the kind and the process of each event, so that failures can be compared regardless of
 /// times and names. Uses 16 bytes of memory for each event.
-class WitnessShapes final : public sim::TraceSubscriber {
+class WitnessShapes final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     explicit WitnessShapes(sim::Trace& trace);
     ~WitnessShapes() override;
-    WitnessShapes(const WitnessShapes&) = delete;
-    WitnessShapes& operator=(const WitnessShapes&) = delete;
 
     void on_event(const sim::Event& event) override;
 

@@ -14,14 +14,12 @@ namespace assize::scenarios {
 
 namespace {
 
-class ChoiceRecorder final : public sim::TraceSubscriber {
+class ChoiceRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     ChoiceRecorder(sim::Trace& trace, Choices& choices) : trace_(trace), choices_(choices) {
         trace_.subscribe(*this);
     }
     ~ChoiceRecorder() override { trace_.unsubscribe(*this); }
-    ChoiceRecorder(const ChoiceRecorder&) = delete;
-    ChoiceRecorder& operator=(const ChoiceRecorder&) = delete;
 
     void on_event(const sim::Event& event) override {
         if (const auto* phase = event.as<model::PhaseBegan>()) {

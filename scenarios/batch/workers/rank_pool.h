@@ -18,7 +18,7 @@ namespace assize::scenarios {
 /// A rank gets jobs after it has sent its first message. If a rank is silent for ten seconds, its
 /// jobs are given to other workers. Each job has exactly one result, even if the silent rank
 /// responds later.
-class RankPool final : public JobPool {
+class RankPool final : public JobPool, sim::NonCopyable {
 public:
     /// Returns the seed from which any process of the hunt can create the job's plan. Returns
     /// std::nullopt if only the coordinating process (rank 0) has the plan.
@@ -28,8 +28,6 @@ public:
     RankPool(Ranks& ranks, JobPool& local, SeedOf seed_of);
     /// Stops the other ranks.
     ~RankPool() override;
-    RankPool(const RankPool&) = delete;
-    RankPool& operator=(const RankPool&) = delete;
 
     bool has_room() const override { return waiting_.empty(); }
     void give(std::uint64_t job) override;

@@ -33,15 +33,13 @@ struct WorkerJobs {
 
 /// A forked process that runs jobs one after another, and returns an Outcome for each job. The
 /// process ends when its parent ends, and ignores Ctrl-C.
-class WorkerProcess {
+class WorkerProcess : sim::NonCopyable {
 public:
     /// Forks the process.
     /// Fails: Throws std::system_error if the system is out of processes or memory.
     explicit WorkerProcess(const WorkerJobs& jobs);
     /// Kills the process.
     ~WorkerProcess();
-    WorkerProcess(const WorkerProcess&) = delete;
-    WorkerProcess& operator=(const WorkerProcess&) = delete;
 
     /// Sends a job to the process. Returns false if the process has ended.
     bool give(std::uint64_t job);

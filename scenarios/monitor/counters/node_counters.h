@@ -59,12 +59,10 @@ struct NodeCounts {
 /// Counts the events of each node, starting when this object is constructed. The counters of a node
 /// are reset when its process ends.
 /// Requires: This object is destroyed before the simulation.
-class NodeCounters final : public sim::TraceSubscriber {
+class NodeCounters final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     explicit NodeCounters(sim::Simulation& simulation);
     ~NodeCounters() override;
-    NodeCounters(const NodeCounters&) = delete;
-    NodeCounters& operator=(const NodeCounters&) = delete;
 
     void on_event(const sim::Event& event) override;
     /// The trace can pass a series of similar events (a "run") to on_event() in a single call. Only

@@ -85,7 +85,7 @@ private:
 
 /// The real nodes of one run. Their folder contains NAME.properties, NAME.hosts and NAME.log for
 /// each node. The subfolder data/ exists only during the run.
-class Nodes {
+class Nodes : sim::NonCopyable {
 public:
     /// Reserves addresses and writes the settings, but does not start any node. Replaces the files
     /// of an earlier run in `folder`. The first call for a release or a set of features runs Java
@@ -96,8 +96,6 @@ public:
         const Distribution& distribution, const model::ClusterConfig& cluster,
         const std::filesystem::path& folder, const Progress& progress = {},
         Clock clock = Clock::kReal);
-    Nodes(const Nodes&) = delete;
-    Nodes& operator=(const Nodes&) = delete;
     ~Nodes() { stop(); }
 
     const std::filesystem::path& folder() const { return folder_; }

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "scenarios/os/stopwatch.h"
+#include "sim/non_copyable.h"
 #include "sim/time.h"
 
 namespace assize::scenarios {
@@ -31,15 +32,13 @@ struct Limits {
 /// seconds of CPU time. Half a second is enough if the user pressed Ctrl-C, or if the memory use is
 /// 50% above its limit.
 /// Requires: only one LimitGuard exists at a time.
-class LimitGuard {
+class LimitGuard : sim::NonCopyable {
 public:
     /// If the timer ends the program, it prints `reproduce` and removes `half_written`, as
     /// CrashGuard does.
     LimitGuard(const Limits& limits, const std::string& reproduce,
                std::vector<std::string> half_written);
     ~LimitGuard() { stop_timer(); }
-    LimitGuard(const LimitGuard&) = delete;
-    LimitGuard& operator=(const LimitGuard&) = delete;
 
     /// Records that the run is making progress and has produced `events` events. Returns true if
     /// the run has reached a limit.

@@ -36,12 +36,10 @@ namespace {
 /// standard error, removes the files and empty folders in `half_written`, and exits with
 /// ExitCode::kCrashed. The guard also removes the files if an assertion of a checker ends the
 /// program. Only one CrashGuard may exist at a time.
-class CrashGuard {
+class CrashGuard : sim::NonCopyable {
 public:
     CrashGuard(const std::string& message, std::vector<std::string> half_written);
     ~CrashGuard();
-    CrashGuard(const CrashGuard&) = delete;
-    CrashGuard& operator=(const CrashGuard&) = delete;
 };
 
 // Data for the signal handler, which must not allocate memory.
@@ -88,7 +86,7 @@ CrashGuard::~CrashGuard() {
 
 /// Records the operations of the clients in Jepsen's history format, and writes them to a file
 /// after the run. If the file is not written, adds a note or an error to `outcome`.
-class HistoryKeeper final : public sim::TraceSubscriber {
+class HistoryKeeper final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     HistoryKeeper(sim::Trace& trace, const LiveOptions& options, RunResult& outcome)
         : recorder_(trace, options.history_sends_max), options_(options), outcome_(outcome) {}
@@ -107,8 +105,6 @@ public:
             });
         if (!written) outcome_.file_errors.push_back(written.error());
     }
-    HistoryKeeper(const HistoryKeeper&) = delete;
-    HistoryKeeper& operator=(const HistoryKeeper&) = delete;
 
     void on_event(const sim::Event&) override {}
     bool takes_run(const sim::Event&) override { return true; }
@@ -120,7 +116,7 @@ private:
 };
 
 /// Collects metrics during the run, and writes them after it. Adds a note or an error to `outcome`.
-class MetricsKeeper final : public sim::TraceSubscriber {
+class MetricsKeeper final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     MetricsKeeper(RunOptions& run, const std::string& path, RunResult& outcome)
         : path_(path), outcome_(outcome) {
@@ -135,8 +131,6 @@ public:
             fmt::format("metrics for every {} s of simulated time were written to {}",
                         history_.interval_seconds(), path_));
     }
-    MetricsKeeper(const MetricsKeeper&) = delete;
-    MetricsKeeper& operator=(const MetricsKeeper&) = delete;
 
     void on_event(const sim::Event&) override {}
 

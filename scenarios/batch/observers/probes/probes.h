@@ -26,14 +26,12 @@ const std::vector<Probe>& all_probes();
 /// Records which coverage probes a run reaches. Each event costs only one table lookup, because the
 /// probes' conditions are indexed by the kind of event. Once a probe has been reached, its
 /// condition is no longer checked.
-class ProbeRecorder final : public sim::TraceSubscriber {
+class ProbeRecorder final : public sim::TraceSubscriber, sim::NonCopyable {
 public:
     /// Subscribes to the trace.
     /// Requires: `trace` must outlive this object.
     explicit ProbeRecorder(sim::Trace& trace);
     ~ProbeRecorder() override;
-    ProbeRecorder(const ProbeRecorder&) = delete;
-    ProbeRecorder& operator=(const ProbeRecorder&) = delete;
 
     void on_event(const sim::Event& event) override;
 

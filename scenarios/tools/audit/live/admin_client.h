@@ -9,6 +9,7 @@
 
 #include "model/config/values.h"
 #include "scenarios/format/file_error.h"
+#include "sim/non_copyable.h"
 #include "sim/result.h"
 
 namespace assize::scenarios::audit {
@@ -24,14 +25,10 @@ struct DescribedConfig {
 
 /// A read-only client for a real cluster. It prints nothing. Its errors are sentences that include
 /// the reason given by librdkafka or the broker.
-class AdminClient {
+class AdminClient : sim::NonCopyable {
 public:
     using Metadata =
         std::unique_ptr<const rd_kafka_metadata_t, void (*)(const rd_kafka_metadata_t*)>;
-
-    AdminClient() = default;
-    AdminClient(const AdminClient&) = delete;
-    AdminClient& operator=(const AdminClient&) = delete;
 
     /// Connects to the cluster, and waits for at most five seconds. This call must succeed before
     /// any other method is called.

@@ -9,6 +9,8 @@
 #include <list>
 #include <string>
 
+#include "sim/non_copyable.h"
+
 namespace assize::scenarios {
 
 #ifdef ASSIZE_HAS_MPI
@@ -16,7 +18,7 @@ namespace {
 
 /// Implements Ranks with MPI. The MPI tag of a message holds its kind. The payload holds the
 /// message's number, followed by its record.
-class MpiRanks final : public Ranks {
+class MpiRanks final : public Ranks, sim::NonCopyable {
 public:
     MpiRanks() {
         // Turn off the warning about fork(), because the forked workers never call MPI.
@@ -29,8 +31,6 @@ public:
         MPI_Comm_size(MPI_COMM_WORLD, &count_);
     }
     ~MpiRanks() override { MPI_Finalize(); }
-    MpiRanks(const MpiRanks&) = delete;
-    MpiRanks& operator=(const MpiRanks&) = delete;
 
     int own() const override { return own_; }
     int count() const override { return count_; }

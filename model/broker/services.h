@@ -16,8 +16,11 @@
 #include "model/replication/replica_manager.h"
 #include "model/replication/transaction_verification.h"
 #include "model/rpc/api_versions.h"
+#include "model/rpc/server.h"
 #include "model/transaction/transaction_coordinator.h"
 #include "model/types.h"
+#include "model/wire/reader.h"
+#include "sim/fiber.h"
 
 namespace assize::model::broker {
 
@@ -45,6 +48,17 @@ struct BrokerServices {
     Rights rights(const rpc::RequestContext& request) const { return {authorizer, request}; }
     const metadata::MetadataImage& image() const { return controllers.image(); }
 };
+
+/// The type of a function that handles a decoded request. `HandlerOf<wire::FetchRequest> on_fetch;`
+/// declares such a function.
+template <class Request>
+using HandlerOf = typename Request::Response(sim::Fiber& fiber, BrokerServices& broker,
+                                             const rpc::RequestContext& context,
+                                             const Request& request);
+
+/// The type of a function that decodes its request itself, because it may send no response.
+using RawHandler = rpc::HandlerResult(sim::Fiber& fiber, BrokerServices& broker,
+                                      const rpc::RequestContext& context, wire::Reader& body);
 
 inline metadata::Requester requester_of(const rpc::RequestContext& request) {
     return {request.principal, request.header.client_id};

@@ -96,27 +96,18 @@ public:
     // --- Requests. The response is sent when all records are committed, or is REQUEST_TIMED_OUT at
     // the deadline; the records can be committed later.
 
-    wire::BrokerRegistrationResponse handle(sim::Fiber& fiber,
-                                            const wire::BrokerRegistrationRequest& request,
-                                            sim::Deadline deadline);
-    wire::BrokerHeartbeatResponse handle(sim::Fiber& fiber,
-                                         const wire::BrokerHeartbeatRequest& request,
-                                         sim::Deadline deadline);
-    wire::UnregisterBrokerResponse handle(sim::Fiber& fiber,
-                                          const wire::UnregisterBrokerRequest& request,
-                                          sim::Deadline deadline);
-    wire::ControllerRegistrationResponse handle(sim::Fiber& fiber,
-                                                const wire::ControllerRegistrationRequest& request,
-                                                sim::Deadline deadline);
-    wire::AssignReplicasToDirsResponse handle(sim::Fiber& fiber,
-                                              const wire::AssignReplicasToDirsRequest& request,
+    /// The type of the overloads of handle(), unless a quota applies to the request.
+    template <class Request>
+    using Method = typename Request::Response(sim::Fiber& fiber, const Request& request,
                                               sim::Deadline deadline);
-    wire::AlterPartitionResponse handle(sim::Fiber& fiber,
-                                        const wire::AlterPartitionRequest& request,
-                                        sim::Deadline deadline);
-    wire::AllocateProducerIdsResponse handle(sim::Fiber& fiber,
-                                             const wire::AllocateProducerIdsRequest& request,
-                                             sim::Deadline deadline);
+
+    Method<wire::BrokerRegistrationRequest> handle;
+    Method<wire::BrokerHeartbeatRequest> handle;
+    Method<wire::UnregisterBrokerRequest> handle;
+    Method<wire::ControllerRegistrationRequest> handle;
+    Method<wire::AssignReplicasToDirsRequest> handle;
+    Method<wire::AlterPartitionRequest> handle;
+    Method<wire::AllocateProducerIdsRequest> handle;
     wire::CreateTopicsResponse handle(sim::Fiber& fiber, const wire::CreateTopicsRequest& request,
                                       sim::Deadline deadline, const MutationQuota& quota = {});
     wire::DeleteTopicsResponse handle(sim::Fiber& fiber, const wire::DeleteTopicsRequest& request,
@@ -124,32 +115,16 @@ public:
     wire::CreatePartitionsResponse handle(sim::Fiber& fiber,
                                           const wire::CreatePartitionsRequest& request,
                                           sim::Deadline deadline, const MutationQuota& quota = {});
-    wire::AlterConfigsResponse handle(sim::Fiber& fiber, const wire::AlterConfigsRequest& request,
-                                      sim::Deadline deadline);
-    wire::IncrementalAlterConfigsResponse handle(
-        sim::Fiber& fiber, const wire::IncrementalAlterConfigsRequest& request,
-        sim::Deadline deadline);
-    wire::UpdateFeaturesResponse handle(sim::Fiber& fiber,
-                                        const wire::UpdateFeaturesRequest& request,
-                                        sim::Deadline deadline);
-    wire::ElectLeadersResponse handle(sim::Fiber& fiber, const wire::ElectLeadersRequest& request,
-                                      sim::Deadline deadline);
-    wire::AlterPartitionReassignmentsResponse handle(
-        sim::Fiber& fiber, const wire::AlterPartitionReassignmentsRequest& request,
-        sim::Deadline deadline);
-    wire::ListPartitionReassignmentsResponse handle(
-        sim::Fiber& fiber, const wire::ListPartitionReassignmentsRequest& request,
-        sim::Deadline deadline);
-    wire::AlterClientQuotasResponse handle(sim::Fiber& fiber,
-                                           const wire::AlterClientQuotasRequest& request,
-                                           sim::Deadline deadline);
-    wire::AlterUserScramCredentialsResponse handle(
-        sim::Fiber& fiber, const wire::AlterUserScramCredentialsRequest& request,
-        sim::Deadline deadline);
-    wire::CreateAclsResponse handle(sim::Fiber& fiber, const wire::CreateAclsRequest& request,
-                                    sim::Deadline deadline);
-    wire::DeleteAclsResponse handle(sim::Fiber& fiber, const wire::DeleteAclsRequest& request,
-                                    sim::Deadline deadline);
+    Method<wire::AlterConfigsRequest> handle;
+    Method<wire::IncrementalAlterConfigsRequest> handle;
+    Method<wire::UpdateFeaturesRequest> handle;
+    Method<wire::ElectLeadersRequest> handle;
+    Method<wire::AlterPartitionReassignmentsRequest> handle;
+    Method<wire::ListPartitionReassignmentsRequest> handle;
+    Method<wire::AlterClientQuotasRequest> handle;
+    Method<wire::AlterUserScramCredentialsRequest> handle;
+    Method<wire::CreateAclsRequest> handle;
+    Method<wire::DeleteAclsRequest> handle;
 
     // --- Implementation of kraft::RaftListener.
 

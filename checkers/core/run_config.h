@@ -190,7 +190,6 @@ struct ClusterSetup {
     sim::Duration heartbeat_interval = sim::Duration::seconds(2);  // broker.heartbeat.interval.ms
     sim::Duration session_timeout = sim::Duration::seconds(9);     // broker.session.timeout.ms
     sim::Duration replica_lag_time_max = sim::Duration::seconds(30);
-    sim::Duration retention_check_interval = sim::Duration::seconds(300);
     std::optional<std::int64_t> retention_ms = 604'800'000;      // log.retention.ms
     std::optional<std::int64_t> retention_bytes = std::nullopt;  // log.retention.bytes
     bool rebalances_leaders = true;                              // auto.leader.rebalance.enable

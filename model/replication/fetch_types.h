@@ -36,7 +36,6 @@ struct FetchParams {
     /// The rack of a consumer. If unset, the leader never returns a preferred read replica.
     std::optional<std::string> client_rack = std::nullopt;
 
-    bool is_follower() const { return follower.has_value(); }
     bool operator==(const FetchParams&) const = default;
 };
 

@@ -36,7 +36,6 @@ public:
     std::optional<sim::WallInstant> last_caught_up() const { return last_caught_up_; }
     /// Returns the broker epoch of the last fetch, if it had one.
     std::optional<BrokerEpoch> broker_epoch() const { return broker_epoch_; }
-    bool has_fetched() const { return last_fetch_.has_value(); }
 
     void on_fetch(const FollowerFetch& fetch);
     /// Has the effect of a fetch that repeats the last one. Requires: that was from the log end.

@@ -120,7 +120,6 @@ checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) 
     return {.heartbeat_interval = broker.broker_heartbeat_interval,
             .session_timeout = session_timeout(broker),
             .replica_lag_time_max = broker.replica_lag_time_max,
-            .retention_check_interval = broker.log_retention_check_interval,
             .retention_ms = in_ms_or_unlimited(broker.log_retention),
             .retention_bytes = broker.log_retention_bytes,
             .rebalances_leaders = broker.auto_leader_rebalance_enable,

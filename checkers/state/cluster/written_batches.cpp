@@ -37,13 +37,6 @@ const Logs::Deletion* Logs::Partition::deletion_of(std::int64_t offset) const {
     return found == deletions.end() ? nullptr : &*found;
 }
 
-bool Logs::Partition::has_expired(std::int64_t producer_id, sim::EventId from,
-                                  sim::EventId to) const {
-    return std::ranges::any_of(expired, [&](const Expiry& expiry) {
-        return expiry.producer_id == producer_id && from < expiry.event && expiry.event < to;
-    });
-}
-
 std::optional<std::int32_t> Logs::Partition::leader() const {
     if (!history || !history->latest) return std::nullopt;
     return history->latest->leader.value();

@@ -121,9 +121,6 @@ public:
         /// Returns the first leadership after `epoch` whose leader was missing `offset` when it was
         /// elected. Returns null if there is no such leadership.
         const Leadership* election_without(std::int64_t offset, std::int32_t epoch) const;
-        /// Returns true if a replica expired the producer's state (producer.id.expiration.ms)
-        /// between the events `from` and `to`.
-        bool has_expired(std::int64_t producer_id, sim::EventId from, sim::EventId to) const;
         /// Returns the deletion that removed `offset`, or null if no such deletion is known.
         const Deletion* deletion_of(std::int64_t offset) const;
         /// Returns the deletion of the partition's topic, or null.

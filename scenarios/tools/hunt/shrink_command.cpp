@@ -27,8 +27,6 @@
 namespace assize::scenarios {
 namespace {
 
-namespace fs = std::filesystem;
-
 sim::Result<Plan, LoadError> read_only_plan(const std::string& path) {
     if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
     const auto text = TRY(read_scenario_text(path));

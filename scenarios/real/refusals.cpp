@@ -193,6 +193,11 @@ std::vector<FileError> refusals_of_real_parts(const Plan& plan, std::string_view
     return refusals;
 }
 
+std::vector<FileError> lasting_refusals(Plan plan, std::string_view path, Clock clock) {
+    for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
+    return refusals_of_real_parts(plan, path, clock);
+}
+
 bool needs_old_transactions(const Plan& plan, const std::string& nodes) {
     if (plan.clients || !is_release_at_least(nodes, 4, 0)) return false;
     // Produce has version 13 since 4.1, and TxnOffsetCommit has version 6 since 4.4.

@@ -20,6 +20,10 @@ std::vector<FileError> refusals_of(const Plan& plan, std::string_view path, Cloc
 /// Like refusals_of(), but for the real nodes and the real clients that the plan itself names.
 std::vector<FileError> refusals_of_real_parts(const Plan& plan, std::string_view path, Clock clock);
 
+/// Like refusals_of_real_parts(), but ignores the triggers of the faults, because a trigger can be
+/// replaced.
+std::vector<FileError> lasting_refusals(Plan plan, std::string_view path, Clock clock);
+
 /// Returns true if the plan's simulated clients cannot use transaction.version 2 with real nodes of
 /// the release `nodes`, although the release has it.
 bool needs_old_transactions(const Plan& plan, const std::string& nodes);

@@ -24,13 +24,6 @@ RunResult rehearse(Plan plan, int number) {
     return run(plan, {.sees_nodes = false});
 }
 
-/// Returns the reasons why the plan cannot run on real Kafka. Ignores problems with the events that
-/// trigger faults, because such triggers can be replaced.
-std::vector<FileError> lasting_refusals(Plan plan, std::string_view path, Clock clock) {
-    for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
-    return real::refusals_of(plan, path, clock);
-}
-
 sim::Result<Anomaly, std::string> anomaly_in_model(const Plan& plan, std::string_view caveat) {
     const RunResult whole = run(plan);
     if (whole.lacks_verdict()) return sim::Failure(whole.errors.front().what);
@@ -166,9 +159,11 @@ std::vector<Condition> conditions_of(const Plan& plan, const Anomaly& anomaly,
 
 sim::Result<Adaptation, Obstacle> adapt(Plan plan, std::string_view path, Clock clock,
                                         std::string_view caveat) {
-    plan.on = plan.clients = std::nullopt;
-    if (auto refusals = lasting_refusals(plan, path, clock); !refusals.empty())
+    plan.on = "kafka";  // These refusals are the same for all releases.
+    plan.clients = std::nullopt;
+    if (auto refusals = real::lasting_refusals(plan, path, clock); !refusals.empty())
         return sim::Failure(Obstacle{Obstacle::Kind::kRefused, std::move(refusals)});
+    plan.on = std::nullopt;
     if (caveat.empty() && !plan.expected_caveats.empty()) caveat = plan.expected_caveats.front();
     const auto anomaly = anomaly_in_model(plan, caveat);
     if (!anomaly) {

@@ -11,12 +11,6 @@
 namespace assize::scenarios {
 namespace {
 
-/// Ignores the triggers of the faults, because those can be replaced.
-std::vector<FileError> refusals_at_any_time(Plan plan) {
-    for (FaultPlan& fault : plan.faults) fault.begins = AtTime{sim::Duration::zero()};
-    return real::refusals_of_real_parts(plan, "", Clock::kVirtual);
-}
-
 /// Estimates the CPU time of a real run in milliseconds, from the simulated run of its plan.
 std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
     std::int64_t jvms = plan.on ? std::ssize(plan.cluster.nodes) + plan.cluster.zookeepers : 0;
@@ -44,7 +38,7 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
             Plan alone;
             alone.on = plan.on;
             alone.faults = {fault};
-            return !refusals_at_any_time(alone).empty();
+            return !real::lasting_refusals(alone, "", Clock::kVirtual).empty();
         });
     }
     if (plan.on && !is_release_at_least(parts.nodes_version, 4, 1)) {
@@ -67,7 +61,7 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
     }
     if (real::needs_old_transactions(plan, parts.nodes_version))
         plan.cluster.features.emplace(model::metadata::kTransactionVersion, std::int16_t{1});
-    if (const auto refusals = refusals_at_any_time(plan); !refusals.empty())
+    if (const auto refusals = real::lasting_refusals(plan, "", Clock::kVirtual); !refusals.empty())
         return refusals.front().message;
     return real::refusal_of_releases(plan, parts.nodes_version, parts.clients_version);
 }

@@ -162,8 +162,8 @@ Shrunk shrink_real_plan(const Plan& plan, const Failure& failure, ShrinkOptions 
 }
 
 /// Finds the releases. A plan file may name them instead of the options.
-sim::Result<RealParts, LoadError> find_real_parts(const HuntSettings& settings, const Plan& first,
-                                                  const CommonOptions& common) {
+sim::Result<RealParts, LoadError> find_releases(const HuntSettings& settings, const Plan& first,
+                                                const CommonOptions& common) {
     RealParts parts{settings.on ? settings.on : first.on,
                     settings.clients ? settings.clients : first.clients};
     if (parts.on == "model") parts.on.reset();
@@ -201,7 +201,7 @@ HuntSettings with_real_swarm(HuntSettings settings, const RealParts& parts) {
 sim::Result<HuntOptions, LoadError> real_hunt_options(const HuntSettings& settings,
                                                       const CommonOptions& common) {
     HuntOptions options = TRY(hunt_options(settings));
-    const RealParts parts = TRY(find_real_parts(settings, options.source.plan(0), common));
+    const RealParts parts = TRY(find_releases(settings, options.source.plan(0), common));
     const ScreenedSource screened{TRY(hunt_options(with_real_swarm(settings, parts))).source, parts,
                                   options.of_run, std::max<std::size_t>(settings.paths.size(), 1),
                                   static_cast<std::uint64_t>(settings.screen)};

@@ -16,7 +16,7 @@ constexpr Simplification kShortenings[]{{end_earlier}, {begin_earlier}, {send_le
 constexpr Simplification kClarifications[]{{.candidates = keep_one_partition, .runs_plan = true},
                                            {simplify_clients},
                                            {reset_cluster},
-                                           {make_ordinary},
+                                           {.candidates = make_ordinary, .needs_free_setup = true},
                                            {.candidates = name_targets, .runs_plan = true},
                                            {narrow_rules},
                                            {round_fault_times},
@@ -90,9 +90,7 @@ std::optional<Plan> Candidates::generate() {
     const Simplification& simplification =
         step_ < first_parts ? kShortenings[step_] : kClarifications[step_ - end_of_parts];
     if (simplification.runs_plan && !options_.may_run_plan) return std::nullopt;
-    // A user who fixes the setup asks what the given kinds of faults do to that setup.
-    if (simplification.candidates == make_ordinary && options_.fixed != Fixed::kNothing)
-        return std::nullopt;
+    if (simplification.needs_free_setup && options_.fixed != Fixed::kNothing) return std::nullopt;
     if (!simplified_) simplified_ = simplification.candidates(plan_);
     if (position_ >= simplified_->size()) return std::nullopt;
     return std::move((*simplified_)[position_++]);

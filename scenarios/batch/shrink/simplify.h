@@ -15,6 +15,9 @@ struct Simplification {
     std::vector<Plan> (*candidates)(const Plan& plan);
     /// True if `candidates` runs the plan to see which choices the cluster makes (see choices.h).
     bool runs_plan = false;
+    /// True if a user who fixes the setup never wants it. Such a user asks what the given kinds of
+    /// faults do to that setup.
+    bool needs_free_setup = false;
 };
 
 // --- Time. (simplify_time.cpp)

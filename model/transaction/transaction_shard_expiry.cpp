@@ -17,10 +17,6 @@ namespace {
 /// Number of expired ids whose tombstones are written as one batch.
 constexpr std::size_t kRemovedAtOnce = 1000;
 
-std::int64_t to_ms(sim::Duration duration) {
-    return duration / sim::Duration::milliseconds(1);
-}
-
 bool is_timed_out(const TransactionMetadata& metadata, std::int64_t now_ms) {
     return metadata.state == TransactionState::kOngoing && metadata.timeout_ms != kNoTimeoutMs &&
            metadata.started_at_ms.value_or(now_ms) + metadata.timeout_ms < now_ms;
@@ -115,7 +111,7 @@ TransactionShard::Outcome<> TransactionShard::carry_out(const TaskOfId& task,
 
 TransactionShard::Outcome<> TransactionShard::remove_expired(coordinator::Now now) {
     const std::int64_t expired_at =
-        now.wall_ms - to_ms(context_.config.transactional_id_expiration);
+        now.wall_ms - sim::whole_ms(context_.config.transactional_id_expiration);
     std::vector<std::string> expired;
     for (auto& [id, transaction] : transactions_) {
         const TransactionMetadata& current = transaction.metadata;

@@ -24,9 +24,9 @@ public:
         if (filter_.changed && !event.changed) return false;
         if (filter_.from && event.at < *filter_.from) return false;
         if (filter_.to && event.at > *filter_.to) return false;
-        if (!filter_.kinds.empty() && !contains(kinds_, event.kind)) return false;
+        if (!filter_.kinds.empty() && !sim::contains(kinds_, event.kind)) return false;
         if (!filter_.processes.empty() &&
-            (!event.process || !contains(processes_, *event.process))) {
+            (!event.process || !sim::contains(processes_, *event.process))) {
             return false;
         }
         return filter_.about.empty() || is_about(index);
@@ -39,10 +39,6 @@ private:
             if (const auto name = log_.name_of(text)) names.push_back(*name);
         }
         return names;
-    }
-
-    static bool contains(const std::vector<EventLog::Name>& names, EventLog::Name name) {
-        return sim::contains(names, name);
     }
 
     bool is_about(std::size_t index) const {

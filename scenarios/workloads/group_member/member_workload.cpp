@@ -70,11 +70,6 @@ private:
     sim::Condition changed_;  // Notified when records are added or a record has been processed.
 };
 
-bool is_among(const std::vector<model::TopicPartition>& partitions,
-              const model::TopicPartition& partition) {
-    return sim::contains(partitions, partition);
-}
-
 void RecordProcessor::add(const model::client::PartitionRecords& records) {
     const RecordOffsets offsets(plan_.commit_leader_epoch);
     for (const model::wire::Record& record : records.records) {
@@ -116,9 +111,9 @@ void RecordProcessor::wait_until_idle(sim::Fiber& fiber) {
 void RecordProcessor::drop(sim::Fiber& fiber,
                            const std::vector<model::TopicPartition>& partitions) {
     std::erase_if(waiting_,
-                  [&](const Waiting& each) { return is_among(partitions, each.partition); });
+                  [&](const Waiting& each) { return sim::contains(partitions, each.partition); });
     changed_.wait_until(fiber, sim::Deadline::never(),
-                        [&] { return !current_ || !is_among(partitions, *current_); });
+                        [&] { return !current_ || !sim::contains(partitions, *current_); });
 }
 
 void RecordProcessor::forget(const std::vector<model::TopicPartition>& partitions) {

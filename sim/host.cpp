@@ -4,7 +4,6 @@
 
 #include "sim/disk/disk.h"
 #include "sim/facts.h"
-#include "sim/invariant.h"
 #include "sim/network/network.h"
 #include "sim/simulation.h"
 

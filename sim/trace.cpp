@@ -1,7 +1,5 @@
 #include "sim/trace.h"
 
-#include <algorithm>
-
 #include <xxhash.h>
 
 #include "sim/invariant.h"

@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <istream>
 #include <optional>
-#include <string>
 #include <tl/expected.hpp>
 
 #include "checkers/jepsen/history/source.h"

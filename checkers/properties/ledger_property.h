@@ -4,7 +4,6 @@
 #include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "checkers/properties/property.h"
 #include "checkers/state/ledger.h"

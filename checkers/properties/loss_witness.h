@@ -8,7 +8,6 @@
 
 #include "checkers/properties/run_state.h"
 #include "checkers/verdict.h"
-#include "sim/trace.h"
 
 namespace assize::checkers {
 

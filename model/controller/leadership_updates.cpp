@@ -1,7 +1,5 @@
 #include "model/controller/leadership_updates.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace assize::model::controller {

@@ -7,7 +7,6 @@
 
 #include "model/log/disk_files.h"
 #include "model/wire/record_batch.h"
-#include "sim/disk/disk.h"
 #include "sim/fiber.h"
 
 namespace assize::model::log {

@@ -2,7 +2,6 @@
 #include <string>
 
 #include "model/facts/log.h"
-#include "model/log/append_rules.h"
 #include "model/log/partition_log.h"
 
 namespace assize::model::log {

@@ -4,7 +4,6 @@
 
 #include "model/delay.h"
 #include "model/log/partition_log.h"
-#include "model/replication/topic_log_config.h"
 #include "sim/invariant.h"
 
 namespace assize::model::replication {

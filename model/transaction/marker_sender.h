@@ -10,7 +10,6 @@
 
 #include "model/coordinator/shard.h"
 #include "model/metadata/control_plane.h"
-#include "model/metadata/image.h"
 #include "model/rpc/client.h"
 #include "model/transaction/transaction_metadata.h"
 #include "model/transaction/transaction_shard.h"

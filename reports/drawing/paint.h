@@ -5,7 +5,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <utility>
 
 #include "reports/drawing/arrangement.h"
 #include "reports/drawing/grid.h"

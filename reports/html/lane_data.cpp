@@ -3,7 +3,6 @@
 #include <map>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/periods.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <set>
-#include <vector>
 
 #include "reports/html/lane_data.h"
 #include "reports/json/json_text.h"

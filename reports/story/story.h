@@ -5,7 +5,6 @@
 #include <string>
 #include <vector>
 
-#include "reports/document/document.h"
 #include "reports/story/headline.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"

@@ -1,7 +1,5 @@
 #include "reports/timeline/bands.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 #include <optional>

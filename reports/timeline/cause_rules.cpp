@@ -1,7 +1,5 @@
 #include "reports/timeline/cause_rules.h"
 
-#include <algorithm>
-
 #include "model/facts.h"
 
 namespace assize::reports {

@@ -1,6 +1,5 @@
 #include "reports/timeline/lane_states.h"
 
-#include <algorithm>
 #include <optional>
 
 #include "model/facts.h"

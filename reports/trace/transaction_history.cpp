@@ -1,7 +1,5 @@
 #include "reports/trace/transaction_history.h"
 
-#include <algorithm>
-
 #include "model/facts.h"
 #include "sim/facts.h"
 

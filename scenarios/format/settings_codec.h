@@ -3,7 +3,6 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
 #include "model/config/parse.h"
 #include "model/config/unsupported.h"

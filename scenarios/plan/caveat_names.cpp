@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <vector>
-
 #include "checkers/caveat_list.h"
 #include "scenarios/plan/suggest.h"
 

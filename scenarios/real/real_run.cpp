@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <optional>
 
-#include "scenarios/os/machine_state.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/clients/driver_jar.h"

@@ -1,7 +1,5 @@
 #include "scenarios/run/branch.h"
 
-#include <algorithm>
-
 #include "scenarios/run/fault_driver.h"
 
 namespace assize::scenarios {

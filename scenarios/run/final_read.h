@@ -2,8 +2,6 @@
 
 #include <map>
 #include <optional>
-#include <string>
-#include <vector>
 
 #include "checkers/core/run_config.h"
 #include "model/client/admin/admin.h"

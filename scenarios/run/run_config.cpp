@@ -12,7 +12,6 @@
 #include "model/config/parse.h"
 #include "model/config/release.h"
 #include "model/metadata/features.h"
-#include "model/metadata/topic_name.h"
 #include "model/rpc/resolve.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/final_read.h"

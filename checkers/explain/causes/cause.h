@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "checkers/verdict.h"
-#include "sim/trace.h"
 
 namespace assize::checkers {
 

@@ -4,7 +4,6 @@
 #include <map>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/offsets_topic.h"

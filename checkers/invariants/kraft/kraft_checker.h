@@ -7,7 +7,6 @@
 #include <string>
 #include <tuple>
 #include <utility>
-#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/invariants/replication/loss.h"

@@ -8,7 +8,6 @@
 
 #include "checkers/invariants/replication/replication_checker.h"
 #include "checkers/invariants/violation.h"
-#include "checkers/state/cluster/partition_history.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

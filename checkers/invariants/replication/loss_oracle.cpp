@@ -1,9 +1,7 @@
 #include "checkers/invariants/replication/loss_oracle.h"
 
 #include <algorithm>
-#include <utility>
 
-#include "checkers/core/witness.h"
 #include "model/facts.h"
 
 namespace assize::checkers {

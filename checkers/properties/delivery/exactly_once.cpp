@@ -2,7 +2,6 @@
 
 #include <array>
 #include <cstddef>
-#include <utility>
 
 #include "checkers/properties/delivery/at_least_once.h"
 #include "checkers/properties/delivery/at_most_once.h"

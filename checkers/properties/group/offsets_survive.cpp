@@ -2,11 +2,8 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/offsets_seen.h"
-#include "checkers/properties/ledger_property.h"
 #include "checkers/properties/white_box_property.h"
 
 namespace assize::checkers {

@@ -1,7 +1,6 @@
 #include "checkers/properties/group/pipeline_causes.h"
 
 #include <optional>
-#include <string>
 
 #include "checkers/properties/ledger_property.h"
 #include "checkers/state/transaction_outcomes.h"

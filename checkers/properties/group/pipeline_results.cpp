@@ -1,6 +1,5 @@
 #include "checkers/properties/group/pipeline_results.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <map>
 #include <vector>

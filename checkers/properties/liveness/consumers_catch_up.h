@@ -6,7 +6,6 @@
 #include <string>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/properties/group/delivery.h"

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "checkers/core/witness.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/refusals.h"
 #include "checkers/properties/unchecked_records.h"

@@ -8,7 +8,6 @@
 #include <string>
 #include <tuple>
 #include <utility>
-#include <vector>
 
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"

@@ -2,7 +2,6 @@
 
 #include <cstdint>
 #include <string>
-#include <utility>
 
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "sim/stable_sort.h"

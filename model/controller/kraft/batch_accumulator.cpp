@@ -1,7 +1,6 @@
 #include "model/controller/kraft/batch_accumulator.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "model/wire/record_batch_layout.h"
 #include "sim/invariant.h"

@@ -1,7 +1,6 @@
 #include "scenarios/cli/shared_options.h"
 #include "scenarios/real/nodes/distribution.h"
 #include "scenarios/tools/confirm/confirm_command.h"
-#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

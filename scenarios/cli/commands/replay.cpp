@@ -1,6 +1,5 @@
 #include "scenarios/tools/inspect/replay.h"
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/tools/serve/session_replay.h"
 
 namespace assize::scenarios {
 

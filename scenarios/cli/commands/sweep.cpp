@@ -1,5 +1,4 @@
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/tools/serve/session_replay.h"
 #include "scenarios/tools/sweep/sweep_command.h"
 
 namespace assize::scenarios {

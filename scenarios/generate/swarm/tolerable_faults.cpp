@@ -1,7 +1,6 @@
 #include "scenarios/generate/swarm/tolerable_faults.h"
 
 #include <algorithm>
-#include <string>
 #include <vector>
 
 #include "scenarios/plan/target_text.h"

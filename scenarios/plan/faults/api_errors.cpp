@@ -1,6 +1,5 @@
 #include "scenarios/plan/faults/api_errors.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <set>
 

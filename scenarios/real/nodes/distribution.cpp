@@ -12,7 +12,6 @@
 #include <optional>
 #include <sstream>
 #include <system_error>
-#include <utility>
 
 #include "model/config/unsupported.h"
 #include "model/config/words.h"

@@ -4,7 +4,6 @@
 // runs, so the model tries several candidates for each real run.
 
 #include <cstddef>
-#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>

@@ -1,7 +1,5 @@
 #pragma once
 
-#include <cstddef>
-#include <cstdint>
 #include <utility>
 
 #include "scenarios/workloads/producer/sending_workload.h"

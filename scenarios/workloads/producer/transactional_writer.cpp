@@ -1,7 +1,6 @@
 #include "scenarios/workloads/producer/transactional_writer.h"
 
 #include <string_view>
-#include <utility>
 
 #include "model/facts/trial.h"
 #include "sim/process.h"

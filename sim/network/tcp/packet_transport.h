@@ -3,7 +3,6 @@
 #include <cstdint>
 #include <utility>
 
-#include "sim/id.h"
 #include "sim/network/rule_set.h"
 #include "sim/network/tcp/tcp_state.h"
 #include "sim/time.h"

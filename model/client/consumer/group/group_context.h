@@ -13,7 +13,6 @@
 #include "model/client/rebalance_listener.h"
 #include "model/config/client_config.h"
 #include "model/planted_bug.h"
-#include "sim/random.h"
 #include "sim/sync/task_group.h"
 
 namespace assize::model::client {

@@ -1,7 +1,6 @@
 #include "checkers/verdict.h"
 
 #include <algorithm>
-#include <optional>
 
 namespace assize::checkers {
 

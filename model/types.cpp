@@ -1,7 +1,5 @@
 #include "model/types.h"
 
-#include <string>
-
 namespace assize::model {
 
 namespace {

@@ -1,7 +1,5 @@
 #include "sim/fiber.h"
 
-#include <utility>
-
 #include "sim/host.h"
 #include "sim/kernel/scheduler.h"
 #include "sim/process.h"

@@ -1,6 +1,5 @@
 #include "sim/legend.h"
 
-#include <type_traits>
 #include <utility>
 
 #include "sim/disk/facts.h"

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "model/facts.h"
 #include "sim/unicode.h"
 
 namespace assize::checkers {

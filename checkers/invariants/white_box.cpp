@@ -1,7 +1,6 @@
 #include "checkers/invariants/white_box.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace assize::checkers {
 

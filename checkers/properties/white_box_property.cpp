@@ -4,10 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
 
 #include "checkers/core/witness.h"
-#include "model/facts.h"
 
 namespace assize::checkers {
 

@@ -2,11 +2,8 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <tuple>
 #include <utility>
-
-#include "checkers/core/checker_assert.h"
 
 namespace assize::checkers::state {
 namespace {

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <bit>
 #include <string>
-#include <string_view>
 
 #include "model/config/release.h"
 #include "model/metadata/features.h"

@@ -1,8 +1,6 @@
 #include "model/broker/broker.h"
 
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "model/broker/request_dispatch.h"
 #include "model/coordinator/java_text.h"

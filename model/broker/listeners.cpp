@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <optional>
 #include <set>
-#include <string_view>
 #include <utility>
 
 #include "model/config/key_text.h"

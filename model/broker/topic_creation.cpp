@@ -1,6 +1,5 @@
 #include "model/broker/topic_creation.h"
 
-#include <string>
 #include <utility>
 
 #include "model/broker/zookeeper/handlers/admin_requests.h"

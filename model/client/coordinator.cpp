@@ -1,7 +1,5 @@
 #include "model/client/coordinator.h"
 
-#include <cstdint>
-
 #include "model/client/versions.h"
 #include "model/wire/messages/find_coordinator.h"
 #include "sim/process.h"

@@ -6,7 +6,6 @@
 #include <vector>
 
 #include "model/config/key.h"
-#include "model/config/key_facts.h"
 #include "model/config/key_text.h"
 #include "model/config/words.h"
 

@@ -5,7 +5,6 @@
 
 #include <utility>
 
-#include "model/config/key_facts.h"
 #include "model/config/release.h"
 #include "model/config/words.h"
 

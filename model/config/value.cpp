@@ -5,7 +5,6 @@
 #include <array>
 
 #include "model/config/iso_duration.h"
-#include "model/config/key_text.h"
 #include "model/config/words.h"
 #include "sim/numbers.h"
 

@@ -1,7 +1,5 @@
 #include "model/group/group_trace.h"
 
-#include <utility>
-
 #include "model/facts/transaction.h"
 #include "sim/simulation.h"
 

@@ -1,7 +1,5 @@
 #include "model/log/log_directory.h"
 
-#include <utility>
-
 #include "model/facts/log.h"
 #include "model/log/partition_log.h"
 #include "sim/host.h"

@@ -1,7 +1,5 @@
 #include "model/metadata/registration.h"
 
-#include <algorithm>
-
 #include "sim/invariant.h"
 
 namespace assize::model::metadata {

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <utility>
-
 namespace assize::model::replication {
 
 using wire::ErrorCode;

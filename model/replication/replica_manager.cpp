@@ -1,7 +1,5 @@
 #include "model/replication/replica_manager.h"
 
-#include <utility>
-
 #include "model/delay.h"
 #include "model/log/partition_log.h"
 #include "sim/invariant.h"

@@ -1,8 +1,5 @@
 #include "model/rpc/client.h"
 
-#include <algorithm>
-#include <utility>
-
 #include "model/rpc/backoff.h"
 #include "sim/network/network.h"
 #include "sim/process.h"

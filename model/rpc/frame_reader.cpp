@@ -1,7 +1,6 @@
 #include "model/rpc/frame_reader.h"
 
 #include <algorithm>
-#include <span>
 #include <utility>
 
 #include "model/wire/big_endian.h"

@@ -1,8 +1,6 @@
 #include "model/rpc/link.h"
 
 #include <algorithm>
-#include <string>
-#include <utility>
 
 #include "model/facts/rpc.h"
 #include "model/facts/security.h"

@@ -1,9 +1,7 @@
 #include "model/rpc/message_facts.h"
 
-#include <optional>
 #include <string_view>
 
-#include "sim/process.h"
 #include "sim/trace.h"
 
 namespace assize::model::rpc {

@@ -1,15 +1,10 @@
 #include "model/rpc/server.h"
 
-#include <memory>
-#include <string>
-#include <utility>
-
 #include "model/rpc/carried_epochs.h"
 #include "model/rpc/frame_reader.h"
 #include "model/rpc/message_facts.h"
 #include "model/rpc/server_channel.h"
 #include "model/rpc/tls.h"
-#include "model/wire/error_code.h"
 #include "model/wire/messages/api_versions.h"
 #include "sim/network/listener.h"
 #include "sim/network/network.h"

@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <iterator>
 #include <set>
-#include <string_view>
 #include <utility>
 
 #include "reports/drawing/arrowhead.h"

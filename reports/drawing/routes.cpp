@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <vector>
 
 #include "reports/drawing/arrowhead.h"
 #include "reports/drawing/text.h"

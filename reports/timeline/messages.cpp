@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/facts.h"
-#include "reports/timeline/cause_rules.h"
 #include "sim/facts.h"
 #include "sim/network/facts.h"
 

@@ -1,12 +1,9 @@
 #include "scenarios/format/codecs.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <initializer_list>
 
 #include "scenarios/format/units.h"
-#include "scenarios/plan/suggest.h"
 #include "sim/numbers.h"
 
 namespace assize::scenarios::format {

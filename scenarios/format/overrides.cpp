@@ -5,14 +5,12 @@
 #include <algorithm>
 #include <array>
 #include <optional>
-#include <string_view>
 #include <vector>
 
 #include "model/config/key_facts.h"
 #include "model/config/parse.h"
 #include "model/config/unsupported.h"
 #include "model/security/jaas.h"
-#include "scenarios/format/java_properties.h"
 #include "scenarios/format/toml_text.h"
 #include "sim/numbers.h"
 

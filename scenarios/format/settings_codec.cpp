@@ -9,7 +9,6 @@
 
 #include "model/config/key_text.h"
 #include "model/config/release.h"
-#include "model/config/unsupported.h"
 #include "scenarios/format/librdkafka_keys.h"
 #include "scenarios/plan/cluster_mode.h"
 #include "sim/numbers.h"

@@ -1,20 +1,15 @@
 #include "scenarios/generate/random_faults.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <span>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "scenarios/generate/draw.h"
 #include "scenarios/generate/random_kinds.h"
 #include "scenarios/plan/cluster_mode.h"
-#include "scenarios/plan/plan.h"
-#include "scenarios/plan/scenario.h"
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
-#include "sim/random.h"
 
 namespace assize::scenarios::format {
 

@@ -2,9 +2,7 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "model/wire/api_key.h"
 #include "scenarios/plan/target_text.h"

@@ -5,7 +5,6 @@
 
 #include <utility>
 
-#include "scenarios/monitor/metrics.h"
 #include "scenarios/target/world.h"
 #include "sim/clock.h"
 

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <array>
-#include <optional>
 #include <type_traits>
 
 namespace assize::scenarios {

@@ -1,7 +1,6 @@
 #include "scenarios/run/final_read.h"
 
 #include <algorithm>
-#include <optional>
 #include <set>
 
 #include "model/facts/trial.h"

@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <cstring>
 #include <iterator>
-#include <utility>
 
 #include "scenarios/run/final_read.h"
 #include "sim/trace_line.h"

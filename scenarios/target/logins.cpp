@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "scenarios/plan/secrets.h"
-#include "scenarios/plan/secured_cluster.h"
 
 namespace assize::scenarios {
 

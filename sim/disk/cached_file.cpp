@@ -1,7 +1,6 @@
 #include "sim/disk/cached_file.h"
 
 #include <algorithm>
-#include <utility>
 
 namespace assize::sim {
 

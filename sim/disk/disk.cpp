@@ -1,7 +1,5 @@
 #include "sim/disk/disk.h"
 
-#include <utility>
-
 #include "sim/disk/facts.h"
 #include "sim/disk/path.h"
 #include "sim/disk/subject.h"

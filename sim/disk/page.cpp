@@ -1,6 +1,5 @@
 #include "sim/disk/page.h"
 
-#include <algorithm>
 #include <cstring>
 #include <utility>
 

@@ -1,7 +1,6 @@
 #include "sim/kernel/ready_queue.h"
 
 #include <tuple>
-#include <utility>
 
 #include "sim/fiber.h"
 

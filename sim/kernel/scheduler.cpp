@@ -4,10 +4,8 @@
 
 #include <boost/fiber/context.hpp>
 
-#include <algorithm>
 #include <utility>
 
-#include "sim/invariant.h"
 #include "sim/kernel/boost_algorithm.h"
 #include "sim/kernel/killed.h"
 #include "sim/kernel/switch_annotations.h"

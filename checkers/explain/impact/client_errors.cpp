@@ -7,9 +7,6 @@
 #include <array>
 #include <cstdlib>
 #include <optional>
-#include <string>
-#include <string_view>
-#include <vector>
 
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"

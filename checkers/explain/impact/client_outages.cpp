@@ -6,7 +6,6 @@
 #include <cstdlib>
 #include <iterator>
 #include <map>
-#include <string>
 #include <tuple>
 #include <utility>
 

@@ -5,10 +5,7 @@
 #include <algorithm>
 #include <functional>
 #include <iterator>
-#include <map>
-#include <string>
 #include <utility>
-#include <vector>
 
 #include "checkers/core/checker_assert.h"
 #include "checkers/explain/impact/client_outages.h"

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <string_view>
 #include <tuple>
-#include <utility>
 
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <charconv>
 #include <type_traits>
-#include <utility>
 
 namespace assize::checkers {
 

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include "model/facts.h"
-
 namespace assize::checkers {
 
 using namespace model;

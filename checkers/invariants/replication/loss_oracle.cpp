@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "model/facts.h"
-
 namespace assize::checkers {
 
 LossOracle::Ghost& LossOracle::ghost_of(const PartitionShadow& partition) {

@@ -9,7 +9,6 @@
 #include <set>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "checkers/properties/group/delivery.h"
 #include "checkers/state/clients/segments.h"

@@ -2,9 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <string>
-#include <utility>
-
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/commit_monotonic.h"
 

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/white_box_property.h"

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/refusals.h"

@@ -1,9 +1,7 @@
 #include "checkers/state/clients/sends.h"
 
 #include <string>
-#include <utility>
 
-#include "checkers/core/checker_assert.h"
 #include "checkers/core/send_value.h"
 
 namespace assize::checkers::state {

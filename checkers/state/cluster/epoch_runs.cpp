@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include "checkers/core/checker_assert.h"
-
 namespace assize::checkers {
 
 /// Returns the first run that ends above `offset`.

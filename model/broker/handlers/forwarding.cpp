@@ -1,6 +1,5 @@
 #include "model/broker/handlers/forwarding.h"
 
-#include <cstdint>
 #include <vector>
 
 #include "model/wire/messages/add_raft_voter.h"

@@ -1,7 +1,5 @@
 #include "model/client/consumer/committed_positions.h"
 
-#include <vector>
-
 #include "model/client/offset_fetch.h"
 
 namespace assize::model::client {

@@ -4,7 +4,6 @@
 #include <iterator>
 #include <utility>
 
-#include "model/wire/record_batch_view.h"
 #include "sim/invariant.h"
 #include "sim/process.h"
 #include "sim/simulation.h"

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/facts/log.h"
 #include "model/log/wall_clock.h"

@@ -1,7 +1,5 @@
 #include "model/controller/kraft/subjects.h"
 
-#include <cstdint>
-
 #include "sim/simulation.h"
 
 namespace assize::model::kraft {

@@ -3,7 +3,6 @@
 #include <algorithm>
 
 #include "model/config/value.h"
-#include "model/group/modern/group_changes.h"
 #include "model/group/modern/topic_pattern.h"
 #include "model/types.h"
 

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "model/group/assignors/consumer_protocol.h"
-#include "model/group/modern/group_changes.h"
 #include "model/wire/messages/group_metadata_key.h"
 
 namespace assize::model::group {

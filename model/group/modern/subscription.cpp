@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <string_view>
 
-#include "model/group/modern/group_changes.h"
 #include "model/group/modern/topic_pattern.h"
 
 namespace assize::model::group {

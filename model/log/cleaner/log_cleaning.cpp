@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
-#include <vector>
 
 #include "model/delay.h"
 #include "model/log/producer_snapshots.h"

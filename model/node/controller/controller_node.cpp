@@ -1,7 +1,6 @@
 #include "model/node/controller/controller_node.h"
 
 #include "model/broker/request_dispatch.h"
-#include "model/node/controller/controller_requests.h"
 #include "model/rpc/resolve.h"
 #include "model/rpc/server.h"
 #include "sim/sync/task_group.h"

@@ -6,7 +6,6 @@
 #include <pugixml.hpp>
 #include <sstream>
 #include <string_view>
-#include <utility>
 
 #include "reports/story/run_document.h"
 #include "sim/unicode.h"

@@ -5,10 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <string>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/consumer_defaults.h"

@@ -1,7 +1,6 @@
 #include "scenarios/batch/workers/run_plans.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <set>
 
 #include "scenarios/batch/workers/workers.h"

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "scenarios/generate/plan_of.h"
-#include "scenarios/generate/swarm/features.h"
 #include "scenarios/generate/swarm/tolerable_faults.h"
 #include "scenarios/plan/cluster_mode.h"
 

@@ -4,8 +4,6 @@
 #include <poll.h>
 #include <sys/resource.h>
 
-#include <csignal>
-#include <functional>
 #include <system_error>
 #include <tuple>
 #include <utility>

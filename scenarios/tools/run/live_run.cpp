@@ -22,7 +22,6 @@
 #include "scenarios/console/progress.h"
 #include "scenarios/monitor/metrics_history.h"
 #include "scenarios/os/output_file.h"
-#include "scenarios/os/private_folder.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/run/history_file.h"
 #include "scenarios/tools/run/load_plan.h"

@@ -4,17 +4,13 @@
 #include <deque>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "model/client/consumer/record.h"
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
 #include "model/types.h"
-#include "scenarios/plan/plan.h"
-#include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/record_facts.h"
-#include "sim/fiber.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/task_group.h"
 #include "sim/time.h"

@@ -1,8 +1,6 @@
 #include "scenarios/workloads/pipeline/pipeline_workload.h"
 
 #include <algorithm>
-#include <cstdint>
-#include <string>
 #include <utility>
 #include <vector>
 
@@ -10,14 +8,9 @@
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
 #include "model/types.h"
-#include "scenarios/plan/plan.h"
-#include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/pipeline/folded_keys.h"
 #include "scenarios/workloads/pipeline/state_restorer.h"
-#include "scenarios/workloads/producer/send_journal.h"
-#include "scenarios/workloads/producer/transactional_writer.h"
 #include "scenarios/workloads/record_facts.h"
-#include "sim/fiber.h"
 #include "sim/running_hash.h"
 
 namespace assize::scenarios {

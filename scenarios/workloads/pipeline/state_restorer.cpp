@@ -6,8 +6,6 @@
 #include <algorithm>
 #include <charconv>
 #include <functional>
-#include <optional>
-#include <string_view>
 
 #include "model/client/admin/admin.h"
 #include "scenarios/workloads/record_facts.h"

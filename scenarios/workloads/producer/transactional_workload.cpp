@@ -1,7 +1,5 @@
 #include "scenarios/workloads/producer/transactional_workload.h"
 
-#include <utility>
-
 #include "sim/simulation.h"
 
 namespace assize::scenarios {

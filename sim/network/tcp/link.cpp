@@ -1,7 +1,6 @@
 #include "sim/network/tcp/link.h"
 
 #include <algorithm>
-#include <cstdint>
 
 #include "sim/containers.h"
 #include "sim/invariant.h"

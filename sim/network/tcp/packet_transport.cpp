@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <tuple>
-#include <utility>
 
 #include "sim/invariant.h"
 #include "sim/simulation.h"

@@ -1,7 +1,6 @@
 #include "model/client/consumer/group/group_leader.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <utility>
 
 #include "model/group/assignors/consumer_protocol.h"

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "model/client/consumer/group/classic_membership.h"
-#include "model/client/consumer/group/group_context.h"
 #include "model/client/consumer/group/modern_membership.h"
 
 namespace assize::model::client {

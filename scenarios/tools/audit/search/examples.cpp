@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "scenarios/batch/shrink/shrink.h"
 #include "scenarios/batch/workers/run_plans.h"

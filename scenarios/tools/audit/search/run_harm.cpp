@@ -5,8 +5,6 @@
 
 #include <algorithm>
 #include <cstdio>
-#include <string_view>
-#include <vector>
 
 #include "checkers/caveat_list.h"
 

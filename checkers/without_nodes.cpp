@@ -69,7 +69,7 @@ std::vector<Expectation> WithoutNodes::decidable(const std::vector<Expectation>&
     }
     std::vector<Expectation> of_caveats;
     for (const Caveat* caveat : caveat_catalogue()) {
-        auto* expected = sim::find_by(expectations, caveat->info.id, &Expectation::caveat);
+        const auto* expected = sim::find_by(expectations, caveat->info.id, &Expectation::caveat);
         if (!expected) continue;
         bool has_effect = false;
         for (const Findings& findings : all) {

@@ -84,7 +84,7 @@ public:
         return word(key, kWords, otherwise ? 1 : 0) == 1;
     }
     std::int64_t number(std::string_view key, std::int64_t least, std::int64_t otherwise) {
-        auto* found = sim::lookup(given_, key);
+        const auto* found = sim::lookup(given_, key);
         if (!found) return otherwise;
         const std::int64_t number = sim::parse_number<std::int64_t>(found->value).value_or(-1);
         if (number >= least) return number;

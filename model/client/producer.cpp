@@ -258,7 +258,7 @@ void Producer::assign_leaders() {
 }
 
 NodeSender* Producer::sender_to(BrokerId broker) {
-    if (auto* found = sim::lookup(senders_, broker)) return found->get();
+    if (const auto* found = sim::lookup(senders_, broker)) return found->get();
     auto connection = connections_.to(broker);
     if (!connection) return nullptr;
     auto made = std::make_unique<NodeSender>(broker, config_, std::move(connection), metadata_,

@@ -67,7 +67,7 @@ bool apply(Scope scope, Operation operation, const std::string& key, const std::
     const KeyFacts* facts = find_key(scope, key);
     if (!facts || facts->type != KeyType::kList) return false;
     const auto* now = sim::lookup(settings, key);
-    std::vector<std::string> parts = parts_of(!now ? facts->default_text.value_or("") : *now);
+    std::vector<std::string> parts = parts_of(now ? *now : facts->default_text.value_or(""));
     for (std::string& each : parts_of(value)) {
         const auto found = std::ranges::find(parts, each);
         if (operation == Operation::kSubtract) {

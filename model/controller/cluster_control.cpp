@@ -58,7 +58,8 @@ Decision<void> check_features(const MetadataImage& image,
                               const wire::BrokerRegistrationRequest& request) {
     using Supported = wire::BrokerRegistrationRequest::Feature;
     const auto range_of = [&](const std::string& name) {
-        if (auto* listed = sim::find_by(request.features, name, &Supported::name)) return *listed;
+        if (const auto* listed = sim::find_by(request.features, name, &Supported::name))
+            return *listed;
         Supported only_zero;
         only_zero.name = name;
         return only_zero;

@@ -157,7 +157,7 @@ void MarkerSender::on_response(const std::vector<Waiting>& sent,
     for (const Waiting& each : sent) {
         std::map<Result, std::set<TopicPartition>> partitions;
         for (const TopicPartition& partition : each.markers.partitions) {
-            auto* error = sim::lookup(errors, {each.markers.producer.id.value(), partition});
+            const auto* error = sim::lookup(errors, {each.markers.producer.id.value(), partition});
             const Result result = error ? result_of(*error) : Result::kRetriable;
             partitions[result].insert(partition);
         }

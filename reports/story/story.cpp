@@ -84,7 +84,7 @@ void add_unknowns(Sentences& all, const checkers::Verdict& verdict, const Headli
     const auto add = [&](const std::string& why) {
         if (why != headline.sentence) add_sentence(all, "the result is undecided: " + why);
     };
-    auto* open = sim::find_where(
+    const auto* open = sim::find_where(
         verdict.properties, [&](const PropertyVerdict& each) { return is_open(verdict, each); });
     if (!verdict.unknowns.empty() || !open) add(why_undecided(verdict));
     if (open && open != headline.about) add(fmt::format("{} ({})", open->summary, open->name));

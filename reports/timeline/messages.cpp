@@ -51,7 +51,7 @@ void Messages::learn_sent(std::size_t index) {
     const EventLog::Event& event = log_[index];
     if (!event.message || !event.process) return;
     const auto peer = log_.number(index, &model::MessageSent::peer);
-    auto* host = sim::lookup(describer_.hosts(), peer.value_or(-1));
+    const auto* host = sim::lookup(describer_.hosts(), peer.value_or(-1));
     by_id_[*event.message] = messages_.size();
     sent_[event.process->value()].push_back(messages_.size());
     messages_.push_back({.id = *event.message,

@@ -485,7 +485,7 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     // If errors in Kafka's settings have already been reported, stop to avoid repeating them.
     if (context.has_discounted_errors()) return;
     for (const model::NodeConfig& node : cluster.nodes) {
-        auto* own = sim::lookup(node.settings, "listeners");
+        const auto* own = sim::lookup(node.settings, "listeners");
         if (own && scenario.security.protocol != SecurityProtocol::kPlaintext &&
             own->find("CLIENTS://") == std::string::npos) {
             context.refuse(location_of_key(node.name(), "listeners"),

@@ -241,7 +241,7 @@ void HistoryRecorder::on_fault(const sim::Event& event, std::string f, std::stri
 }
 
 std::uint32_t HistoryRecorder::index_of_key(std::string_view key) {
-    if (auto* found = sim::lookup(indexes_of_keys_, key)) return *found;
+    if (const auto* found = sim::lookup(indexes_of_keys_, key)) return *found;
     keys_.push_back(sim::json_quoted(key));
     return indexes_of_keys_[std::string(key)] = static_cast<std::uint32_t>(keys_.size() - 1);
 }

@@ -341,7 +341,7 @@ public:
             const auto found = std::ranges::find(keys, key, &config::DescribedKey::name);
             return found == keys.end() ? "" : found->value.value_or("");
         }
-        if (auto* set = sim::lookup(own->second, std::string(key))) return *set;
+        if (const auto* set = sim::lookup(own->second, std::string(key))) return *set;
         // A key that is not set on the node itself has no value here, even if the cluster sets it.
         if (owner == kBrokers) return "";
         const config::KeyFacts* facts = config::find_key(
@@ -382,7 +382,7 @@ checkers::RunConfig run_config(const Plan& plan) {
     checkers::RunConfig setup{
         .cluster = cluster_setup(broker),
         .elr = features.contains(model::metadata::kEligibleLeaderReplicasVersion),
-        .transaction_version = !transaction_version ? 0 : *transaction_version,
+        .transaction_version = transaction_version ? *transaction_version : 0,
         .verifies_transactions = broker.transaction_partition_verification_enable};
     if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);

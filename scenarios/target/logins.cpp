@@ -26,8 +26,8 @@ void Logins::issue(const CertificatePlan& certificate, sim::Duration issued) {
     if (certificate.lifetime) made.not_after = start_ + issued + *certificate.lifetime;
     if (certificate.issuer) made.issuer = *certificate.issuer;
     if (!certificate.hosts.empty()) made.host_names = certificate.hosts;
-    const auto* user = sim::lookup(users_, certificate.of);
-    (!user ? cluster_->credentials(certificate.of) : *user->held).certificate = std::move(made);
+    auto* user = sim::lookup(users_, certificate.of);
+    (user ? *user->held : cluster_->credentials(certificate.of)).certificate = std::move(made);
     reissued_.insert(certificate.of);
 }
 

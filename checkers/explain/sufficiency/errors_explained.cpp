@@ -77,7 +77,7 @@ void ErrorsExplained::on_event(const Events& event) {
     const std::string error(failed ? failed->error : call->error);
     const auto* row = sim::find_where(
         kGroundsOfErrors, [&](const auto& each) { return names_in(each.first).contains(error); });
-    const unsigned needs = kByDamage | (!row ? kByAnyFault : row->second);
+    const unsigned needs = kByDamage | (row ? row->second : kByAnyFault);
     const auto is_same = [&](const Unexplained& each) {
         return each.client == client && each.error == error;
     };

@@ -233,7 +233,7 @@ void GroupChecker::check_owners(const Group& group, const std::string& id, const
 
 void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
     if (fact.generation < 0 || group.protocol.empty()) return;
-    if (auto* removed = sim::lookup(group.removed, fact.member)) {
+    if (const auto* removed = sim::lookup(group.removed, fact.member)) {
         violate(Invariant::kOnlyCurrentMembersCommit, group,
                 fmt::format("a refusal: {} is no member", fact.member),
                 fmt::format("{}@{} was committed", fact.partition, fact.offset), *removed);

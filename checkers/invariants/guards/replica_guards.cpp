@@ -117,7 +117,7 @@ void ReplicaGuards::check_response(const Events& event, const Replica& replica,
 /// must have sent an older one.
 void ReplicaGuards::check_fetch(Invariant invariant, const Replica& leader, sim::NameId name,
                                 std::int32_t follower) {
-    auto* highest = sim::lookup(highest_, {follower, name});
+    const auto* highest = sim::lookup(highest_, {follower, name});
     if (!highest || *highest >= leader.leader_epoch) return;
     violate(invariant, leader, fmt::format("a fetch in epoch {}", leader.leader_epoch),
             fmt::format("it counts one of node {}, which is in epoch {}", follower, *highest));

@@ -132,7 +132,7 @@ void ControllerChecker::check_brokers(const PartitionChanged* before, const Part
                                       sim::EventId at) {
     const bool may_join = before && !is_unclean_revert(*before, now);
     for (std::size_t i = 0; may_join && i < now.isr.size(); ++i) {
-        auto* broker = sim::lookup(brokers_, now.isr[i]);
+        const auto* broker = sim::lookup(brokers_, now.isr[i]);
         if (!broker || broker_lists::contains(before->isr, now.isr[i])) continue;
         const bool is_current =
             i >= now.isr_broker_epochs.size() || now.isr_broker_epochs[i] == broker->epoch;

@@ -193,7 +193,7 @@ void LogDamage::on_fault(const sim::DiskFaultStruck& fault) {
         if (!lies) {
             if (segment && shadow.before_cut) replica_ref.log.has_lost_truncation = true;
             // If the disk ignored earlier syncs of this file, the data of those syncs is lost too.
-            if (auto* earlier = sim::lookup(replica_ref.log.unsynced, path))
+            if (const auto* earlier = sim::lookup(replica_ref.log.unsynced, path))
                 lower(replica_ref.log.lost_pages_from, *earlier);
             return lower(replica_ref.log.lost_pages_from, from);
         }

@@ -205,7 +205,7 @@ void TimeoutChecker::check_followers(Process& node) {
     const sim::Duration timeout = node.timeouts->replica_lag_time_max;
     auto& leaderships = node.duties.leaderships;
     std::erase_if(node.duties.may_lag, [&](std::size_t number) {
-        auto* found = sim::lookup(leaderships, number);
+        const auto* found = sim::lookup(leaderships, number);
         const auto is_behind = [](const auto& each) { return each.second.behind.has_value(); };
         return !found || std::ranges::none_of(found->followers, is_behind);
     });

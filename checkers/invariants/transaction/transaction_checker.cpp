@@ -299,7 +299,7 @@ void TransactionChecker::check_complete(const Known& known, const Step& decision
         if (end == 0) continue;
         const Marker* marker = nullptr;
         if (markers != markers_.end()) {
-            if (auto* found = sim::lookup(markers->second, partition)) marker = found;
+            if (const auto* found = sim::lookup(markers->second, partition)) marker = found;
         }
         const bool is_written = marker && marker->event > decision.event;
         if (is_written && (marker->committed > decision.event || marker->at < end)) continue;

@@ -317,7 +317,7 @@ void KafkaZnodes::check_writer(const Write& write, const std::string& label, con
     const auto* election = sim::lookup(elections_, epoch_);
     const auto violate = [&](Invariant invariant, std::string expected, std::string observed) {
         violations_.add(invariant, about_partition(label), std::move(expected), std::move(observed),
-                        {!election ? sim::EventId(0) : election->won_at, state.written_at});
+                        {election ? election->won_at : sim::EventId(0), state.written_at});
     };
     const std::int64_t session = write.transaction.fact.session;
     if (!election || election->session != session) {

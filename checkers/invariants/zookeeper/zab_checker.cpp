@@ -136,7 +136,7 @@ void ZabChecker::on(const ZabStateChanged& fact, Server& server) {
 /// Checks that a leader proposed a transaction with this zxid and digest, directly after `last`.
 void ZabChecker::check_next(Invariant invariant, std::int32_t id, std::int64_t last,
                             std::int64_t zxid, std::uint32_t digest) {
-    auto* epoch = sim::lookup(epochs_, epoch_of_zxid(zxid));
+    const auto* epoch = sim::lookup(epochs_, epoch_of_zxid(zxid));
     const std::size_t counter = counter_of_zxid(zxid);
     const bool is_proposed = epoch && counter >= 1 && counter <= epoch->digests.size() &&
                              epoch->digests[counter - 1] == digest;

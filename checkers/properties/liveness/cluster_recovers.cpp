@@ -23,7 +23,7 @@ bool is_controller_forgotten(const ZooKeeperChecker& zookeeper) {
     const KafkaZnodes& znodes = zookeeper.znodes();
     const auto& lost = zookeeper.zab().metadata_lost();
     if (!lost || zookeeper.zab().setbacks() == 0 || !znodes.controller_epoch()) return false;
-    auto* election = sim::lookup(znodes.elections(), *znodes.controller_epoch());
+    const auto* election = sim::lookup(znodes.elections(), *znodes.controller_epoch());
     if (!election || election->won_at > lost->seen_at) return false;
     const auto* registration = sim::lookup(znodes.registrations(), election->broker);
     return registration && *registration > zookeeper.zab().restart();

@@ -20,7 +20,7 @@ inline constexpr std::uint32_t kNoNumber = 0xffffffff;
 class Names {
 public:
     std::uint32_t of(std::string_view text) {
-        if (auto* found = sim::lookup(numbers_, text)) return *found;
+        if (const auto* found = sim::lookup(numbers_, text)) return *found;
         const auto number = static_cast<std::uint32_t>(texts_.size());
         texts_.emplace_back(text);
         first_.push_back(number);

@@ -18,8 +18,9 @@ const wire::ProduceResponse::Response::PartitionResponse* find(
         const bool is_its_topic =
             batch.topic_id() ? topic.topic_id == *batch.topic_id() : topic.name == partition.topic;
         if (!is_its_topic) continue;
-        if (auto* found = sim::find_by(topic.partition_responses, partition.partition,
-                                       &wire::ProduceResponse::Response::PartitionResponse::index))
+        if (const auto* found =
+                sim::find_by(topic.partition_responses, partition.partition,
+                             &wire::ProduceResponse::Response::PartitionResponse::index))
             return found;
     }
     return nullptr;

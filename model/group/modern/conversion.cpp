@@ -112,7 +112,7 @@ void become_classic(GroupDraft& draft, const metadata::TopicsImage& topics, std:
                                  .client_host = metadata.client_host,
                                  .rebalance_timeout = metadata.rebalance_timeout_ms,
                                  .session_timeout = classic.session_timeout_ms,
-                                 .subscription = !chosen ? wire::Bytes() : chosen->metadata,
+                                 .subscription = chosen ? chosen->metadata : wire::Bytes(),
                                  .assignment = encode_assignment(
                                      to_assignment(with_topic_names(member->target, topics)))});
     }

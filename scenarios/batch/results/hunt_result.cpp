@@ -117,7 +117,8 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.corpus, part.corpus);
     add_counts(into.probes, part.probes);
     for (const auto& [id, seed] : part.caveat_seeds) {
-        if (auto* runs = sim::lookup(part.caveats, id)) add_caveat_runs(into, id, *runs, seed);
+        if (const auto* runs = sim::lookup(part.caveats, id))
+            add_caveat_runs(into, id, *runs, seed);
     }
     into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
     add_loss_runs(into, part.runs_with_loss, part.loss_seeds);

@@ -62,7 +62,7 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
         const sim::Chance usual = sim::Chance::percent(
             std::max(features.has_transactions() ? each.percent_with_transactions : each.percent,
                      features.races ? each.percent_with_races : 0));
-        features.*each.is_used = draws.split(each.name).happens(!given ? usual : *given);
+        features.*each.is_used = draws.split(each.name).happens(given ? *given : usual);
     }
     if (features.default_timeouts || features.rolling_restart)
         features.races = features.early_end = false;

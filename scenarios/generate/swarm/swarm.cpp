@@ -104,7 +104,7 @@ Scenario draw_workload_for(const ClusterScenario& cluster, const Draws& source) 
     features.zookeepers = cluster.zookeepers;
     // Transactions and groups need three brokers, because internal topics have three replicas.
     // Groups also need a cluster that allows the short session timeouts of the generated members.
-    auto* session = sim::lookup(cluster.config, "group.min.session.timeout.ms");
+    const auto* session = sim::lookup(cluster.config, "group.min.session.timeout.ms");
     if (cluster.brokers < 3) features.transactions = false;
     if (cluster.brokers < 3 || !session || std::stoll(*session) > 500) {
         features.groups = features.pipeline = false;

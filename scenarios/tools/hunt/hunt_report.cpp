@@ -58,7 +58,7 @@ std::string effect_of_failure(const Failure& failure) {
     const std::string& name = failure.property;
     if (failure.signature.ends_with(kNotAsExpected))
         return "did not meet the scenario's expectation for " + name;
-    if (auto* effect = sim::lookup(kEffects, name)) return std::string(*effect);
+    if (const auto* effect = sim::lookup(kEffects, name)) return std::string(*effect);
     if (name.starts_with(kLimitPrefix))
         return "exceeded the limit for " + name.substr(kLimitPrefix.size());
     if (name.starts_with("impact.")) return "had an impact that --strict rejects";

@@ -130,7 +130,7 @@ Shrunk shrink_on_model(const Plan& plan, const Failure& failure, const ShrinkOpt
         const Outcome outcome =
             run_in_worker(steps[middle], {.limits = real.limits, .interrupted = real.interrupted});
         ++best.tries;
-        auto* same = sim::find_by(outcome.failures, failure.signature, &Failure::signature);
+        const auto* same = sim::find_by(outcome.failures, failure.signature, &Failure::signature);
         if (!same) {
             high = middle;
             continue;

@@ -81,12 +81,12 @@ enum class Answers : std::uint8_t {
 /// before the checker does. Memory and time are linear in the number of events.
 class PropertyChecker : sim::NonCopyable {
 public:
-    virtual ~
-        /// Returns the result of the check. The function is called once after the last event. If
-        /// answers() permits it, the function is also called during the run. Such a call must not
-        /// change any state, and the ledger is still incomplete at that time.
-        virtual Findings
-        finish(const RunState& run) = 0;
+    virtual ~PropertyChecker() = default;
+
+    /// Returns the result of the check. The function is called once after the last event. If
+    /// answers() permits it, the function is also called during the run. Such a call must not
+    /// change any state, and the ledger is still incomplete at that time.
+    virtual Findings finish(const RunState& run) = 0;
     virtual Answers answers() const { return Answers::kOnlyAtTheEnd; }
 
     /// Returns true if the run should continue, because the checker is waiting for something that

@@ -79,7 +79,8 @@ private:
 
         /// Returns the set in which the removals of a process are recorded.
         std::set<std::string, std::less<>>& removed_by(const std::string& process) {
-            return sim::value_or(former_coordinators, process, removed);
+            const auto former = former_coordinators.find(process);
+            return former == former_coordinators.end() ? removed : former->second;
         }
     };
     struct Case {

@@ -3,6 +3,7 @@ assize_test(
   LABEL kernel
   SOURCES
   clock_test.cpp
+  containers_test.cpp
   host_test.cpp
   kernel/event_queue_test.cpp
   kernel/ring_test.cpp

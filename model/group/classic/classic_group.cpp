@@ -153,7 +153,8 @@ bool ClassicGroup::supports(std::string_view protocol_type,
                             const std::vector<Protocol>& protocols) const {
     if (state_ == ClassicState::kEmpty) return !protocol_type.empty() && !protocols.empty();
     return protocol_type_ == protocol_type && std::ranges::any_of(protocols, [&](const auto& each) {
-            return std::cmp_equal(sim::value_or(protocol_counts_, each.name, 0), members_.size());
+               return std::cmp_equal(sim::value_or(protocol_counts_, each.name, 0),
+                                     members_.size());
            });
 }
 

@@ -99,7 +99,7 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         CHECKER_ASSERT(violation.cases >= 0, "no number of cases is negative");
         has_unexplained |= judged.guarantee.is_promised() && !judged.cause;
         verdict.cases += violation.cases;
-        if (judged.cause && std::ranges::count(verdict.caveats, judged.cause->caveat) == 0) {
+        if (judged.cause && !sim::contains(verdict.caveats, judged.cause->caveat)) {
             verdict.caveats.push_back(judged.cause->caveat);
         }
         if (worst && judged.severity < worst->severity) return;
@@ -145,9 +145,8 @@ void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict)
     const auto is_promised = [&](const Violation& each) {
         return contract_.of(findings.property, each).is_promised();
     };
-    const auto promised = std::ranges::find_if(findings.doubts, is_promised);
-    const Violation& doubt =
-        promised == findings.doubts.end() ? findings.doubts.front() : *promised;
+    const auto* promised = sim::find_where(findings.doubts, is_promised);
+    const Violation& doubt = promised ? *promised : findings.doubts.front();
     Guarantee guarantee = contract_.of(findings.property, doubt);
     verdict.status = Status::kUndecided;
     verdict.promise = guarantee.promise;

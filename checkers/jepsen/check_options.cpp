@@ -10,6 +10,7 @@
 #include <span>
 #include <string_view>
 
+#include "sim/containers.h"
 #include "sim/numbers.h"
 #include "sim/spelling.h"
 
@@ -49,7 +50,7 @@ Refusal take_line(std::string_view line, std::uint32_t number, GivenByKey& given
     if (equals == std::string_view::npos) return ReadError{at_key, "expected key=value"};
     const std::string_view key = without_space(line.substr(0, equals));
     const std::string_view value = without_space(line.substr(equals + 1));
-    if (std::ranges::find(kKeys, key) == kKeys.end()) {
+    if (!sim::contains(kKeys, key)) {
         const auto meant = sim::one_edit_from(key, kKeys);
         if (!meant) return {};
         return ReadError{at_key, fmt::format("unknown key '{}' (did you mean {}?)", key, *meant)};
@@ -83,12 +84,11 @@ public:
         return word(key, kWords, otherwise ? 1 : 0) == 1;
     }
     std::int64_t number(std::string_view key, std::int64_t least, std::int64_t otherwise) {
-        const auto found = given_.find(key);
-        if (found == given_.end()) return otherwise;
-        const std::int64_t number =
-            sim::parse_number<std::int64_t>(found->second.value).value_or(-1);
+        const auto* found = sim::lookup(given_, key);
+        if (!found) return otherwise;
+        const std::int64_t number = sim::parse_number<std::int64_t>(found->value).value_or(-1);
         if (number >= least) return number;
-        refuse(found->second, key, fmt::format("a number from {} on", least));
+        refuse(*found, key, fmt::format("a number from {} on", least));
         return otherwise;
     }
 

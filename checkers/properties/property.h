@@ -79,12 +79,9 @@ enum class Answers : std::uint8_t {
 /// Checks one guarantee and returns the result at the end of the run. To receive events during the
 /// run, a checker defines the function `on_event` (see router.h). The RunState receives each event
 /// before the checker does. Memory and time are linear in the number of events.
-class PropertyChecker {
+class PropertyChecker : sim::NonCopyable {
 public:
-    PropertyChecker() = default;
     virtual ~PropertyChecker() = default;
-    PropertyChecker(const PropertyChecker&) = delete;
-    PropertyChecker& operator=(const PropertyChecker&) = delete;
 
     /// Returns the result of the check. The function is called once after the last event. If
     /// answers() permits it, the function is also called during the run. Such a call must not

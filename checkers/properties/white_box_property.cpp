@@ -4,11 +4,8 @@
 
 #include <algorithm>
 #include <array>
-#include <string>
-#include <utility>
 
 #include "checkers/core/witness.h"
-#include "model/facts.h"
 
 namespace assize::checkers {
 
@@ -166,8 +163,7 @@ void ViolationSubjects::on_event(const sim::Event& event) {
 }
 
 std::vector<SubjectRange> ViolationSubjects::at(sim::EventId event) const {
-    const auto found = subjects_.find(event);
-    return found == subjects_.end() ? std::vector<SubjectRange>() : found->second;
+    return sim::value_or(subjects_, event, std::vector<SubjectRange>());
 }
 
 Findings WhiteBoxProperty::finish(const RunState& run) {

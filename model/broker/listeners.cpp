@@ -7,7 +7,6 @@
 #include <cstdint>
 #include <optional>
 #include <set>
-#include <string_view>
 #include <utility>
 
 #include "model/config/key_text.h"
@@ -57,8 +56,7 @@ public:
 
     /// Returns null if no endpoint has that name.
     static const metadata::Endpoint* named(const Endpoints& all, const std::string& name) {
-        const auto found = std::ranges::find(all, name, &metadata::Endpoint::name);
-        return found == all.end() ? nullptr : &*found;
+        return sim::find_by(all, name, &metadata::Endpoint::name);
     }
 
     static std::string in_capitals(std::string_view text) {
@@ -137,7 +135,7 @@ std::vector<std::string> secure_listener_names(const config::Settings& settings)
         std::string name =
             ListenerKeys::in_capitals(config::trimmed(entry.substr(0, entry.find(':'))));
         if (name.empty() || name == keys.controller_listener()) return;
-        if (std::ranges::count(names, name) == 0) names.push_back(std::move(name));
+        if (!sim::contains(names, name)) names.push_back(std::move(name));
     };
     add(keys.value_of("inter.broker.listener.name"));
     if (names.empty()) add(keys.value_of("security.inter.broker.protocol"));

@@ -58,8 +58,8 @@ Decision<void> check_features(const MetadataImage& image,
                               const wire::BrokerRegistrationRequest& request) {
     using Supported = wire::BrokerRegistrationRequest::Feature;
     const auto range_of = [&](const std::string& name) {
-        const auto listed = std::ranges::find(request.features, name, &Supported::name);
-        if (listed != request.features.end()) return *listed;
+        if (const auto* listed = sim::find_by(request.features, name, &Supported::name))
+            return *listed;
         Supported only_zero;
         only_zero.name = name;
         return only_zero;
@@ -252,9 +252,8 @@ ControllerResult<wire::ControllerRegistrationResponse> register_controller(
     copy_endpoints_and_features(record, request);
     ControllerResult<wire::ControllerRegistrationResponse> result;
     result.response.error_message.reset();
-    const auto known = view.image.controllers->find(BrokerId(request.controller_id));
-    if (known == view.image.controllers->end() ||
-        known->second.incarnation_id != request.incarnation_id) {
+    const auto* known = sim::lookup(*view.image.controllers, BrokerId(request.controller_id));
+    if (!known || known->incarnation_id != request.incarnation_id) {
         result.records.push_back(record);
     }
     return result;

@@ -23,13 +23,11 @@ bool may_go_on(const TransactionMetadata& metadata, ProducerIdentity producer) {
 }  // namespace
 
 TransactionShard::Transaction* TransactionShard::find(const std::string& id) {
-    const auto found = transactions_.find(id);
-    return found == transactions_.end() ? nullptr : &found->second;
+    return sim::lookup(transactions_, id);
 }
 
 const TransactionShard::Transaction* TransactionShard::find(const std::string& id) const {
-    const auto found = transactions_.find(id);
-    return found == transactions_.end() ? nullptr : &found->second;
+    return sim::lookup(transactions_, id);
 }
 
 void TransactionShard::on_written(const std::string& id, const Transition& transition,
@@ -166,7 +164,7 @@ std::vector<wire::ListTransactionsResponse::TransactionState> TransactionShard::
     const RE2 pattern(request.transactional_id_pattern.value_or(""), RE2::Quiet);
     const bool has_pattern = !request.transactional_id_pattern.value_or("").empty();
     const auto passes = [](const auto& filter, const auto& value) {
-        return filter.empty() || std::ranges::find(filter, value) != filter.end();
+        return filter.empty() || sim::contains(filter, value);
     };
     std::vector<wire::ListTransactionsResponse::TransactionState> listed;
     for (const auto& [id, transaction] : transactions_) {

@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <functional>
 #include <map>
-#include <string>
 #include <vector>
 
 #include "reports/drawing/arrowhead.h"
@@ -34,8 +33,7 @@ auto sides_of(const Timeline& timeline, const Timeline::Band& band) {
         name.clear();
     }
     return [&timeline, sides](std::size_t lane) {
-        const auto found = sides.find(timeline.lanes[lane].process);
-        return found == sides.end() ? 0 : found->second;
+        return sim::value_or(sides, timeline.lanes[lane].process, 0);
     };
 }
 

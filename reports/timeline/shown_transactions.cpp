@@ -27,9 +27,8 @@ void ShownTransactions::learn_spans() {
         const bool is_ours = period.party == TransactionHistory::Party::kProducer &&
                              sources_.focus.has_transaction(period.transactional_id);
         if (!is_ours) continue;
-        const auto before = last.find(period.transactional_id);
-        if (before != last.end()) {
-            auto& [which, told] = before->second;
+        if (auto* before = sim::lookup(last, period.transactional_id)) {
+            auto& [which, told] = *before;
             const bool goes_on =
                 told->name == period.name && told->transaction == period.transaction;
             if (goes_on) continue;
@@ -82,9 +81,8 @@ void ShownTransactions::learn_openings() {
 }
 
 ShownTransactions::Span* ShownTransactions::span_at(std::size_t index) {
-    const auto found = std::ranges::find_if(
+    return sim::find_where(
         spans_, [&](const Span& span) { return span.begin <= index && index < span.end; });
-    return found == spans_.end() ? nullptr : &*found;
 }
 
 bool ShownTransactions::contains(std::size_t index) const {

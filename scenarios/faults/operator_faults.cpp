@@ -38,8 +38,7 @@ using Wishes = std::map<std::string, std::optional<std::string>>;
 /// Returns the values that the keys had when the topic was created.
 Wishes as_made(const World& world, const fault::AlterTopic& alter) {
     const std::vector<TopicPlan>& planned = world.plan().topics;
-    const auto found = std::ranges::find(planned, alter.topic, &TopicPlan::name);
-    const TopicPlan* topic = found == planned.end() ? nullptr : &*found;
+    const TopicPlan* topic = sim::find_by(planned, alter.topic, &TopicPlan::name);
     if (!topic && world.external_clients()) {
         topic = world.external_clients()->topic_as_created(alter.topic);
     }
@@ -47,8 +46,7 @@ Wishes as_made(const World& world, const fault::AlterTopic& alter) {
     for (const auto& [key, value] : alter.config) {
         std::optional<std::string>& wish = wishes[key];
         if (!topic) continue;
-        const auto made = topic->config.find(key);
-        if (made != topic->config.end()) wish = made->second;
+        if (const auto* made = sim::lookup(topic->config, key)) wish = *made;
     }
     return wishes;
 }

@@ -160,7 +160,7 @@ void validate_name(ParseContext& context, const Entry& entry, const NodeScenario
     const std::vector<std::string> names = context.is_plan()
                                                ? names_of_zookeepers(cluster.zookeepers)
                                                : names_of_nodes(cluster_of(counted));
-    if (std::ranges::find(names, entry.key) != names.end()) return;
+    if (sim::contains(names, entry.key)) return;
     context.refuse(entry.location, fmt::format("there is no node '{}'; there are {}", entry.key,
                                                fmt::join(names, ", ")));
 }
@@ -485,10 +485,9 @@ void validate_cluster(ParseContext& context, const Value& file, const Scenario& 
     // If errors in Kafka's settings have already been reported, stop to avoid repeating them.
     if (context.has_discounted_errors()) return;
     for (const model::NodeConfig& node : cluster.nodes) {
-        const auto own = node.settings.find("listeners");
-        if (own != node.settings.end() &&
-            scenario.security.protocol != SecurityProtocol::kPlaintext &&
-            own->second.find("CLIENTS://") == std::string::npos) {
+        const auto* own = sim::lookup(node.settings, "listeners");
+        if (own && scenario.security.protocol != SecurityProtocol::kPlaintext &&
+            own->find("CLIENTS://") == std::string::npos) {
             context.refuse(location_of_key(node.name(), "listeners"),
                            "with security.protocol, expected the listeners BROKERS and CLIENTS");
         } else if (const auto config = model::config_of(cluster, node); !config) {

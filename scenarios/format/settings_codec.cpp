@@ -9,7 +9,6 @@
 
 #include "model/config/key_text.h"
 #include "model/config/release.h"
-#include "model/config/unsupported.h"
 #include "scenarios/format/librdkafka_keys.h"
 #include "scenarios/plan/cluster_mode.h"
 #include "sim/numbers.h"
@@ -41,12 +40,11 @@ void flatten(ParseContext& context, const Table& table, const std::string& prefi
         }
         // Check the length again, because an array has now been joined into one string.
         context.limit_text(each.value.location, *text);
-        const auto before = flat.locations.find(key);
+        const auto* before = sim::lookup(flat.locations, key);
         // A key can appear twice, once quoted ("a.b") and once as nested tables (a.b). In that case
         // a command-line option overrides the file, and a later option overrides an earlier one.
-        if (before != flat.locations.end() && before->second.option > each.location.option)
-            continue;
-        if (before != flat.locations.end() && before->second.option == each.location.option) {
+        if (before && before->option > each.location.option) continue;
+        if (before && before->option == each.location.option) {
             context.refuse(each.location, fmt::format("the key '{}' is listed twice", key));
             continue;
         }
@@ -120,7 +118,7 @@ sim::Result<std::int16_t, std::string> read_level(const std::string& name,
         return sim::Failure(fmt::format("Kafka has no feature '{}'; a scenario can set {}", name,
                                         fmt::join(kChoices, ", ")));
     }
-    if (std::ranges::find(kChoices, name) == kChoices.end()) {
+    if (!sim::contains(kChoices, name)) {
         return sim::Failure(fmt::format(
             "'{}' cannot be set, since it has no effect in the simulation; a scenario can set {}",
             name, fmt::join(kChoices, ", ")));

@@ -1,20 +1,15 @@
 #include "scenarios/generate/random_faults.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <span>
 #include <string_view>
 #include <utility>
-#include <vector>
 
 #include "scenarios/generate/draw.h"
 #include "scenarios/generate/random_kinds.h"
 #include "scenarios/plan/cluster_mode.h"
-#include "scenarios/plan/plan.h"
-#include "scenarios/plan/scenario.h"
 #include "scenarios/plan/target_text.h"
 #include "scenarios/plan/topology.h"
-#include "sim/random.h"
 
 namespace assize::scenarios::format {
 
@@ -182,18 +177,14 @@ Target draw_target(const RandomFaults& process, const Scenario& scenario, sim::R
 
 const std::vector<std::string>& random_fault_kinds() {
     static const std::vector<std::string> kNames = [] {
-        std::vector<std::string> names;
-        for (const RandomKind& each : random_kinds()) names.emplace_back(each.name);
-        return names;
+        return sim::collect<std::string>(random_kinds(), &RandomKind::name);
     }();
     return kNames;
 }
 
 const std::vector<std::string>& random_moment_names() {
     static const std::vector<std::string> kNames = [] {
-        std::vector<std::string> names;
-        for (const RandomMoment& each : random_moments()) names.emplace_back(each.name);
-        return names;
+        return sim::collect<std::string>(random_moments(), &RandomMoment::name);
     }();
     return kNames;
 }
@@ -206,9 +197,8 @@ bool need_a_topic(const std::vector<std::string>& kinds) {
 std::string validate_mode_of(const std::vector<std::string>& names,
                              const ClusterScenario& cluster) {
     for (const std::string& name : names) {
-        const auto moment = std::ranges::find(random_moments(), name, &RandomMoment::name);
-        const ModeNeed need =
-            moment == random_moments().end() ? random_kind_of(name).mode : moment->mode;
+        const auto* moment = sim::find_by(random_moments(), name, &RandomMoment::name);
+        const ModeNeed need = moment ? moment->mode : random_kind_of(name).mode;
         if (!is_met(need, cluster)) return validate_mode("'" + name + "'", need, cluster);
     }
     return "";

@@ -44,8 +44,7 @@ std::vector<WorkerPlan> workers_of(const PipelinePlan& pipeline) {
                           .producer = pipeline.producer_config};
         worker.consumer["group.id"] = pipeline.group;
         worker.consumer["enable.auto.commit"] = "false";
-        const auto instance = worker.consumer.find("group.instance.id");
-        if (instance != worker.consumer.end()) instance->second += number;
+        if (auto* instance = sim::lookup(worker.consumer, "group.instance.id")) *instance += number;
         worker.producer["transactional.id"] = worker.transactional_id;
         workers.push_back(std::move(worker));
     }
@@ -95,10 +94,8 @@ bool has_transactions(const Plan& plan) {
 
 std::vector<std::string> subscribed_topics(const Plan& plan, const ConsumerPlan& consumer) {
     if (!consumer.membership || !consumer.membership->pattern) return consumer.topics;
-    std::vector<std::string> names;
-    for (const TopicPlan& topic : topics_ever(plan.topics, plan.faults)) {
-        names.push_back(topic.name);
-    }
+    const auto names =
+        sim::collect<std::string>(topics_ever(plan.topics, plan.faults), &TopicPlan::name);
     return model::group::names_matching(*consumer.membership->pattern, names);
 }
 

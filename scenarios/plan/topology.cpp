@@ -179,8 +179,7 @@ std::vector<std::string> names_of_zookeepers(std::int32_t zookeepers) {
 }
 
 std::vector<std::string> names_of_nodes(const model::ClusterConfig& cluster) {
-    std::vector<std::string> names;
-    for (const model::NodeConfig& node : cluster.nodes) names.push_back(node.name());
+    auto names = sim::collect<std::string>(cluster.nodes, &model::NodeConfig::name);
     std::ranges::move(names_of_zookeepers(cluster.zookeepers), std::back_inserter(names));
     return names;
 }
@@ -235,7 +234,7 @@ std::vector<std::string> names_of_clients(const Scenario& scenario) {
 std::vector<std::string> names_of_groups(const Scenario& scenario) {
     std::vector<std::string> groups;
     const auto add = [&](const std::string& group) {
-        if (std::ranges::find(groups, group) == groups.end()) groups.push_back(group);
+        if (!sim::contains(groups, group)) groups.push_back(group);
     };
     for (const ConsumerScenario& each : scenario.consumers) {
         if (each.group) add(*each.group);
@@ -274,7 +273,7 @@ std::optional<TransactionsPlan> transactions_of(const ProducerScenario& producer
 std::vector<std::string> names_of_transactional_ids(const Scenario& scenario) {
     std::vector<std::string> ids;
     const auto add = [&](const std::string& id) {
-        if (std::ranges::find(ids, id) == ids.end()) ids.push_back(id);
+        if (!sim::contains(ids, id)) ids.push_back(id);
     };
     for (const ProducerScenario& each : scenario.producers) {
         for (std::size_t i = 0; i < static_cast<std::size_t>(each.count); ++i) {
@@ -324,11 +323,8 @@ std::vector<std::string> names_of_racks(const Scenario& scenario) {
 }
 
 std::vector<std::string> names_of_topics(const Scenario& scenario) {
-    std::vector<std::string> names;
-    for (const TopicPlan& topic : topics_ever(scenario.topics, scenario.faults)) {
-        names.push_back(topic.name);
-    }
-    return names;
+    return sim::collect<std::string>(topics_ever(scenario.topics, scenario.faults),
+                                     &TopicPlan::name);
 }
 
 TopicPlan transactions_topic(const model::config::BrokerConfig& broker) {

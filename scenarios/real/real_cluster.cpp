@@ -14,11 +14,9 @@
 #include "scenarios/real/cold_start.h"
 #include "scenarios/real/inside/final_files.h"
 #include "scenarios/real/inside/log_tail.h"
-#include "scenarios/real/nodes/nodes.h"
 #include "scenarios/real/polled_view.h"
 #include "scenarios/real/proxy/proxy.h"
 #include "scenarios/real/view_facts.h"
-#include "scenarios/target/cluster_under_test.h"
 #include "sim/facts.h"
 #include "sim/network/network.h"
 #include "sim/scope_exit.h"
@@ -345,7 +343,7 @@ std::string RealCluster::why_not_up() const {
 std::vector<sim::Address> RealCluster::all_with(Service service) const {
     std::vector<sim::Address> all;
     for (const NodeServices& node : nodes_.addresses().nodes()) {
-        if (std::ranges::count(node.services, service) == 0) continue;
+        if (!sim::contains(node.services, service)) continue;
         all.push_back({host(node.name).id(), proxy_->simulated_port(service)});
     }
     return all;

@@ -12,7 +12,6 @@
 #include "model/config/parse.h"
 #include "model/config/release.h"
 #include "model/metadata/features.h"
-#include "model/metadata/topic_name.h"
 #include "model/rpc/resolve.h"
 #include "scenarios/plan/topology.h"
 #include "scenarios/run/final_read.h"
@@ -120,7 +119,6 @@ checkers::ClusterSetup cluster_setup(const model::config::BrokerConfig& broker) 
     return {.heartbeat_interval = broker.broker_heartbeat_interval,
             .session_timeout = session_timeout(broker),
             .replica_lag_time_max = broker.replica_lag_time_max,
-            .retention_check_interval = broker.log_retention_check_interval,
             .retention_ms = in_ms_or_unlimited(broker.log_retention),
             .retention_bytes = broker.log_retention_bytes,
             .rebalances_leaders = broker.auto_leader_rebalance_enable,
@@ -343,8 +341,7 @@ public:
             const auto found = std::ranges::find(keys, key, &config::DescribedKey::name);
             return found == keys.end() ? "" : found->value.value_or("");
         }
-        if (const auto set = own->second.find(std::string(key)); set != own->second.end())
-            return set->second;
+        if (const auto* set = sim::lookup(own->second, std::string(key))) return *set;
         // A key that is not set on the node itself has no value here, even if the cluster sets it.
         if (owner == kBrokers) return "";
         const config::KeyFacts* facts = config::find_key(
@@ -381,12 +378,11 @@ void permit_changes(checkers::TopicSetup& topic, const model::config::Settings& 
 checkers::RunConfig run_config(const Plan& plan) {
     const model::config::BrokerConfig broker = broker_config(plan);
     const auto features = model::metadata::initial_levels(plan.cluster.features);
-    const auto transaction_version = features.find(model::metadata::kTransactionVersion);
+    const auto* transaction_version = sim::lookup(features, model::metadata::kTransactionVersion);
     checkers::RunConfig setup{
         .cluster = cluster_setup(broker),
         .elr = features.contains(model::metadata::kEligibleLeaderReplicasVersion),
-        .transaction_version =
-            transaction_version == features.end() ? 0 : transaction_version->second,
+        .transaction_version = transaction_version ? *transaction_version : 0,
         .verifies_transactions = broker.transaction_partition_verification_enable};
     if (plan.cluster.zookeepers > 0) add_zookeepers(setup, plan.cluster);
     setup.topics = topic_setups(plan, broker);

@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "scenarios/plan/secrets.h"
-#include "scenarios/plan/secured_cluster.h"
 
 namespace assize::scenarios {
 
@@ -27,9 +26,8 @@ void Logins::issue(const CertificatePlan& certificate, sim::Duration issued) {
     if (certificate.lifetime) made.not_after = start_ + issued + *certificate.lifetime;
     if (certificate.issuer) made.issuer = *certificate.issuer;
     if (!certificate.hosts.empty()) made.host_names = certificate.hosts;
-    const auto user = users_.find(certificate.of);
-    (user == users_.end() ? cluster_->credentials(certificate.of) : *user->second.held)
-        .certificate = std::move(made);
+    auto* user = sim::lookup(users_, certificate.of);
+    (user ? *user->held : cluster_->credentials(certificate.of)).certificate = std::move(made);
     reissued_.insert(certificate.of);
 }
 

@@ -79,7 +79,7 @@ void World::link_racks(const std::string& name) {
         sim::LinkProfile profile = plan_.link;
         for (const RackLink& link : plan_.rack_links) {
             const auto connects = [&](const std::string& one) {
-                return link.racks.empty() || std::ranges::count(link.racks, one) > 0;
+                return link.racks.empty() || sim::contains(link.racks, one);
             };
             if (!connects(rack) || !connects(own->second)) continue;
             profile.latency = link.latency.value_or(profile.latency);
@@ -100,15 +100,15 @@ std::vector<std::string> World::in_rack(std::string_view rack) const {
 }
 
 bool World::is_node(std::string_view name) const {
-    return std::ranges::find(nodes_, name) != nodes_.end();
+    return sim::contains(nodes_, name);
 }
 
 bool World::is_broker(std::string_view name) const {
-    return std::ranges::find(brokers_, name) != brokers_.end();
+    return sim::contains(brokers_, name);
 }
 
 bool World::is_client(std::string_view name) const {
-    return std::ranges::find(clients_, name) != clients_.end();
+    return sim::contains(clients_, name);
 }
 
 sim::Process& World::add_client(const std::string& name, const ClientHost& host, Workload& user) {
@@ -142,9 +142,8 @@ sim::Process& World::add_external_clients(const ExternalClients& external_client
 sim::HostId World::host_of_real_client(std::string_view client_id) const {
     const auto next = static_cast<std::uint32_t>(host_parts_.size() + 1);
     if (next < sim::kHostPartsMax) host_parts_.emplace(client_id, next);
-    const auto known = host_parts_.find(client_id);
     return sim::part_of_host(host(kExternalClients).id(),
-                             known == host_parts_.end() ? next : known->second);
+                             sim::value_or(host_parts_, client_id, next));
 }
 
 sim::HostId World::host_of_real_client(std::string_view client_id, sim::HostId of) const {
@@ -221,8 +220,7 @@ bool World::shut_down(std::string_view name) {
 }
 
 Workload* World::user_of(std::string_view client) const {
-    const auto user = users_.find(client);
-    return user == users_.end() ? nullptr : user->second;
+    return sim::value_or(users_, client, nullptr);
 }
 
 std::vector<model::TopicPartition> World::partitions() const {

@@ -25,13 +25,11 @@ class ExternalClients;
 
 /// The cluster and the clients of a plan within a simulation. Each node and each client has its own
 /// host. Hosts and processes are identified by names such as "broker-1" or "producer-1".
-class World {
+class World : sim::NonCopyable {
 public:
     /// `date_shift` must be the date shift that the simulation was created with.
     World(sim::Simulation& simulation, const Plan& plan, std::unique_ptr<ClusterUnderTest> cluster,
           sim::Duration date_shift);
-    World(const World&) = delete;
-    World& operator=(const World&) = delete;
 
     sim::Simulation& simulation() const { return simulation_; }
     ClusterUnderTest& cluster() const { return *cluster_; }
@@ -58,8 +56,7 @@ public:
     std::vector<std::string> in_rack(std::string_view rack) const;
     /// Returns std::nullopt if the node or client has no rack.
     std::optional<std::string> rack_of(const std::string& name) const {
-        const auto found = racks_.find(name);
-        return found == racks_.end() ? std::nullopt : std::optional(found->second);
+        return sim::optional_at(racks_, name);
     }
     bool is_node(std::string_view name) const;
     bool is_broker(std::string_view name) const;

@@ -123,9 +123,8 @@ void GroupChecker::on(const GroupStateChanged& fact, Group& group) {
 }
 
 void GroupChecker::check_step(const GroupStateChanged& fact, const Group& group) {
-    const bool is_legal =
-        !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
-        std::ranges::find(kClassicSteps, Step{fact.from, fact.to}) != kClassicSteps.end();
+    const bool is_legal = !group.is_classic() || fact.to == "Dead" || fact.from == fact.to ||
+                          sim::contains(kClassicSteps, Step{fact.from, fact.to});
     if (fact.from != group.state || !is_legal) {
         violate(Invariant::kValidGroupStates, group,
                 fmt::format("a legal state after {}", group.state),
@@ -234,11 +233,10 @@ void GroupChecker::check_owners(const Group& group, const std::string& id, const
 
 void GroupChecker::on(const OffsetCommitted& fact, Group& group) {
     if (fact.generation < 0 || group.protocol.empty()) return;
-    const auto removed = group.removed.find(fact.member);
-    if (removed != group.removed.end()) {
+    if (const auto* removed = sim::lookup(group.removed, fact.member)) {
         violate(Invariant::kOnlyCurrentMembersCommit, group,
                 fmt::format("a refusal: {} is no member", fact.member),
-                fmt::format("{}@{} was committed", fact.partition, fact.offset), removed->second);
+                fmt::format("{}@{} was committed", fact.partition, fact.offset), *removed);
         return;
     }
     check_epoch(fact, group);
@@ -252,8 +250,7 @@ void GroupChecker::on(const OffsetPending& fact, Group& group) {
 }
 
 void GroupChecker::check_epoch(const OffsetCommitted& fact, const Group& group) {
-    const auto found = group.members.find(fact.member);
-    const Member* member = found == group.members.end() ? nullptr : &found->second;
+    const Member* member = sim::lookup(group.members, fact.member);
     const std::int32_t current = group.is_classic() ? group.generation
                                  : member           ? member->epoch
                                                     : fact.generation;

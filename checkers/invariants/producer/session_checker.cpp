@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
-
 namespace assize::checkers {
 
 namespace {
@@ -51,7 +49,7 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
     ToLeader& known = found->second;
     const std::tuple latest(fact.broker.value(), *fact.producer_id, fact.producer_epoch);
     if (std::exchange(known.broker_id_and_epoch, latest) != latest) known.batches.clear();
-    if (std::ranges::count(known.batches, fact.batch) == 0) known.batches.push_back(fact.batch);
+    if (!sim::contains(known.batches, fact.batch)) known.batches.push_back(fact.batch);
     if (std::ssize(known.batches) <= kBatchesKnownToLogs) return;
     violations_.add(Invariant::kAtMostFiveInFlight, about_partition(fact.partition),
                     fmt::format("at most {} batches", kBatchesKnownToLogs),
@@ -61,8 +59,7 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
 void SessionChecker::end(std::string_view partition, std::uint64_t batch, const sim::Event& event) {
     const auto session = under_way_.find(session_of(event));
     if (session == under_way_.end()) return;
-    const auto found = session->second.find(partition);
-    if (found != session->second.end()) std::erase(found->second.batches, batch);
+    if (auto* found = sim::lookup(session->second, partition)) std::erase(found->batches, batch);
 }
 
 }  // namespace assize::checkers

@@ -1,10 +1,6 @@
 #include "checkers/invariants/replication/loss_oracle.h"
 
 #include <algorithm>
-#include <utility>
-
-#include "checkers/core/witness.h"
-#include "model/facts.h"
 
 namespace assize::checkers {
 

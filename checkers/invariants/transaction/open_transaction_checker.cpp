@@ -45,10 +45,9 @@ std::span<const OpenTransactionChecker::InLog> OpenTransactionChecker::in(
 
 OpenTransactionChecker::InLog* OpenTransactionChecker::find_open(Transactions& transactions,
                                                                  std::int64_t producer_id) {
-    const auto found = std::ranges::find_if(transactions, [&](const InLog& each) {
+    return sim::find_where(transactions, [&](const InLog& each) {
         return each.producer_id == producer_id && each.is_open();
     });
-    return found == transactions.end() ? nullptr : &*found;
 }
 
 /// Removes transactions whose markers are committed.
@@ -177,8 +176,7 @@ void OpenTransactionChecker::on_position(const EventOf<ConsumerPositionSet>& eve
 /// gone, so the broker is not required to reopen such a transaction if a truncation later removes
 /// its marker.
 void OpenTransactionChecker::on(const LogCleaned&, const ReplicaLocation& replica_ref) {
-    const auto log = logs_.find(replica_ref.key);
-    if (log != logs_.end()) forget_committed(log->second, replica_ref);
+    if (auto* log = sim::lookup(logs_, replica_ref.key)) forget_committed(*log, replica_ref);
 }
 
 /// Called when a log was truncated or loaded. The log then rebuilds its state from the remaining
@@ -206,8 +204,7 @@ void OpenTransactionChecker::cut(const ReplicaLocation& replica_ref, std::int64_
 }
 
 void OpenTransactionChecker::on(const LogTruncated& fact, const ReplicaLocation& replica_ref) {
-    const auto log = logs_.find(replica_ref.key);
-    if (log != logs_.end()) before_cut_[replica_ref.key] = log->second;
+    if (const auto* log = sim::lookup(logs_, replica_ref.key)) before_cut_[replica_ref.key] = *log;
     // A truncation in the middle of a batch removes the whole batch.
     const ReplicaShadow* replica = replica_ref.replica;
     cut(replica_ref, replica ? replica->end_of_records_below(Offset(fact.to)).value() : fact.to);

@@ -3,9 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <utility>
 
-#include "checkers/core/witness.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/refusals.h"
 #include "checkers/properties/unchecked_records.h"

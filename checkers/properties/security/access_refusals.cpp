@@ -208,8 +208,7 @@ void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& 
     count_ += 1;
     by_host_.insert_or_assign(peer, refusal.reason);
     refusal.first = event.id;
-    const auto known = std::ranges::find(all_, refusal.reason, &AccessRefusal::reason);
-    if (known != all_.end()) {
+    if (auto* known = sim::find_by(all_, refusal.reason, &AccessRefusal::reason)) {
         known->times += 1;
     } else if (all_.size() < kReasonsKept) {
         all_.push_back(std::move(refusal));
@@ -220,10 +219,9 @@ std::optional<std::string> AccessRefusals::why_refused(const std::string& proces
                                                        const ProcessHistory& processes,
                                                        sim::Instant since) const {
     const auto error = by_process_.find(process);
-    const auto why = by_host_.find(processes.find(process).host);
-    if (error == by_process_.end() || why == by_host_.end() || error->second < since)
-        return std::nullopt;
-    return process + " has no access: " + why->second;
+    const auto* why = sim::lookup(by_host_, processes.find(process).host);
+    if (error == by_process_.end() || !why || error->second < since) return std::nullopt;
+    return process + " has no access: " + *why;
 }
 
 }  // namespace assize::checkers

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <string_view>
 
 namespace assize::checkers::state {
 namespace {
@@ -247,9 +246,7 @@ bool Commits::is_displaced(const CommittedOffset& offset,
 }
 
 const Commits::OfPartition& Commits::find(std::uint32_t group, std::uint32_t partition) const {
-    static const OfPartition kNothing;
-    const auto found = all_.find({group, partitions_.first_of(partition)});
-    return found == all_.end() ? kNothing : found->second;
+    return sim::value_or_empty(all_, {group, partitions_.first_of(partition)});
 }
 
 Commits::OfPartition& Commits::of(std::string_view group, std::string_view partition) {

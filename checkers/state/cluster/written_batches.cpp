@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <limits>
 #include <utility>
 
 #include "checkers/core/checker_assert.h"
@@ -37,13 +36,6 @@ const Logs::Deletion* Logs::Partition::deletion_of(std::int64_t offset) const {
     return found == deletions.end() ? nullptr : &*found;
 }
 
-bool Logs::Partition::has_expired(std::int64_t producer_id, sim::EventId from,
-                                  sim::EventId to) const {
-    return std::ranges::any_of(expired, [&](const Expiry& expiry) {
-        return expiry.producer_id == producer_id && from < expiry.event && expiry.event < to;
-    });
-}
-
 std::optional<std::int32_t> Logs::Partition::leader() const {
     if (!history || !history->latest) return std::nullopt;
     return history->latest->leader.value();
@@ -55,10 +47,9 @@ const Logs::Replica* Logs::Partition::log_of_leader() const {
 }
 
 const Leadership* Logs::Partition::election_without(std::int64_t offset, std::int32_t epoch) const {
-    for (const Leadership& each : leaderships()) {
-        if (each.epoch.value() > epoch && each.log_end.value() <= offset) return &each;
-    }
-    return nullptr;
+    return sim::find_where(leaderships(), [&](const Leadership& each) {
+        return each.epoch.value() > epoch && each.log_end.value() <= offset;
+    });
 }
 
 bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& older) const {
@@ -72,10 +63,9 @@ bool Logs::was_elected_without(const WrittenBatch& batch, const WrittenBatch& ol
 void Logs::on(const sim::HostWiped&, const sim::Event& event) {
     for (const model::BrokerId broker : history_.processes.wiped_by(event.id)) {
         for (Partition& partition : all_) {
-            const auto found = partition.replicas.find(broker.value());
-            if (found == partition.replicas.end()) continue;
-            found->second = {.log_start = found->second.log_start,
-                             .created = found->second.created};
+            auto* found = sim::lookup(partition.replicas, broker.value());
+            if (!found) continue;
+            *found = {.log_start = found->log_start, .created = found->created};
         }
     }
 }

@@ -78,10 +78,9 @@ std::vector<std::string> commands_of(const std::vector<HuntPart>& parts) {
 }
 
 FailureKind* find_kind(std::vector<FailureKind>& kinds, const Failure& failure) {
-    const auto found = std::ranges::find_if(kinds, [&](const FailureKind& each) {
+    return sim::find_where(kinds, [&](const FailureKind& each) {
         return each.failure.signature == failure.signature;
     });
-    return found == kinds.end() ? nullptr : &*found;
 }
 
 void add_exit_code(HuntResult& into, const std::string& scenario, std::int64_t code) {
@@ -118,8 +117,8 @@ void merge(HuntResult& into, const HuntResult& part) {
     add_counts(into.corpus, part.corpus);
     add_counts(into.probes, part.probes);
     for (const auto& [id, seed] : part.caveat_seeds) {
-        const auto runs = part.caveats.find(id);
-        if (runs != part.caveats.end()) add_caveat_runs(into, id, runs->second, seed);
+        if (const auto* runs = sim::lookup(part.caveats, id))
+            add_caveat_runs(into, id, *runs, seed);
     }
     into.runs_with_unscoped_caveat += part.runs_with_unscoped_caveat;
     add_loss_runs(into, part.runs_with_loss, part.loss_seeds);

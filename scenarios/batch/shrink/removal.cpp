@@ -5,10 +5,8 @@
 #include <algorithm>
 #include <array>
 #include <functional>
-#include <string>
 #include <utility>
 #include <variant>
-#include <vector>
 
 #include "model/metadata/topic_name.h"
 #include "scenarios/plan/consumer_defaults.h"
@@ -224,7 +222,7 @@ private:
 
 bool Defined::has_process(const std::string& name) const {
     const auto is_it = [&](const auto& each) { return each.name == name; };
-    return std::ranges::count(format::names_of_nodes(plan_.cluster), name) > 0 ||
+    return sim::contains(format::names_of_nodes(plan_.cluster), name) ||
            std::ranges::any_of(plan_.producers, is_it) ||
            std::ranges::any_of(plan_.consumers, is_it) ||
            std::ranges::any_of(plan_.pipelines, [&](const PipelinePlan& pipeline) {

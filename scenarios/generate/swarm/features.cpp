@@ -52,20 +52,17 @@ constexpr auto kFeatures = std::to_array<Feature>({
 }  // namespace
 
 std::vector<std::string_view> feature_names() {
-    std::vector<std::string_view> names;
-    for (const Feature& each : kFeatures) names.push_back(each.name);
-    return names;
+    return sim::collect<std::string_view>(kFeatures, &Feature::name);
 }
 
 Features draw_features(const FeatureChances& chances, Draws draws) {
     Features features;
     for (const Feature& each : kFeatures) {
-        const auto given = chances.find(each.name);
+        const auto* given = sim::lookup(chances, each.name);
         const sim::Chance usual = sim::Chance::percent(
             std::max(features.has_transactions() ? each.percent_with_transactions : each.percent,
                      features.races ? each.percent_with_races : 0));
-        features.*each.is_used =
-            draws.split(each.name).happens(given == chances.end() ? usual : given->second);
+        features.*each.is_used = draws.split(each.name).happens(given ? *given : usual);
     }
     if (features.default_timeouts || features.rolling_restart)
         features.races = features.early_end = false;

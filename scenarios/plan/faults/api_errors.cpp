@@ -1,10 +1,10 @@
 #include "scenarios/plan/faults/api_errors.h"
 
-#include <algorithm>
 #include <cstdint>
 #include <set>
 
 #include "model/config/words.h"
+#include "sim/containers.h"
 #include "sim/invariant.h"
 
 namespace assize::scenarios::fault {
@@ -169,7 +169,7 @@ bool ApiErrors::has_selector(std::string_view key) const {
 }
 
 std::optional<ApiError> ApiErrors::find(std::string_view error) const {
-    if (std::ranges::count(names(), error) == 0) return std::nullopt;
+    if (!sim::contains(names(), error)) return std::nullopt;
     // Kafka's error codes start at -1, and have no gaps.
     for (std::int16_t number = -1;; ++number) {
         const auto code = static_cast<model::wire::ErrorCode>(number);
@@ -191,10 +191,8 @@ std::span<const ApiErrors> all_api_errors() {
 }
 
 const ApiErrors* find_api_errors(std::string_view api) {
-    for (const ApiErrors& each : kApiErrors) {
-        if (to_string(each.api) == api) return &each;
-    }
-    return nullptr;
+    return sim::find_where(kApiErrors,
+                           [&](const ApiErrors& each) { return to_string(each.api) == api; });
 }
 
 }  // namespace assize::scenarios::fault

@@ -2,7 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <system_error>
 
 #include "model/config/words.h"
@@ -81,7 +80,7 @@ sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
         if (!settings.contains(key)) continue;
         for (const std::string_view each : model::config::Words(settings.at(key), ',')) {
             const std::filesystem::path path = folder / each;
-            if (std::ranges::count(disk.folders_, path) == 0) disk.folders_.push_back(path);
+            if (!sim::contains(disk.folders_, path)) disk.folders_.push_back(path);
         }
     }
     return disk;

@@ -25,8 +25,7 @@ sim::Result<std::unique_ptr<Proxy>, std::string> Proxy::open(EventLoop& loop,
     std::unique_ptr<Proxy> proxy(new Proxy(loop, addresses));
     proxy->version_ = version;
     for (const NodeServices& source : addresses.nodes()) {
-        const bool is_zookeeper =
-            std::ranges::count(source.services, Service::kZooKeeperClient) > 0;
+        const bool is_zookeeper = sim::contains(source.services, Service::kZooKeeperClient);
         for (const NodeServices& target : addresses.nodes()) {
             if (is_zookeeper && source.name == target.name) continue;
             for (const Service service : target.services) {
@@ -71,8 +70,7 @@ sim::Port Proxy::simulated_port(Service service) const {
 
 std::optional<model::zookeeper::ConnectResponse> Proxy::session_of(
     const std::string& broker) const {
-    const auto found = sessions_.find(broker);
-    return found == sessions_.end() ? std::nullopt : std::optional(found->second);
+    return sim::optional_at(sessions_, broker);
 }
 
 void Proxy::accept_simulated(sim::Fiber& fiber, const std::string& node, Service service) {

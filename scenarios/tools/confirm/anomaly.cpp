@@ -6,7 +6,6 @@
 #include <algorithm>
 #include <functional>
 #include <map>
-#include <vector>
 
 namespace assize::scenarios::confirm {
 
@@ -71,7 +70,7 @@ bool is_symptom_of(const Symptom& symptom,
         finding.contains(std::string(to_string(checkers::Property::kConsumersCatchUp))))
         return true;
     const auto kinds = finding.find(symptom.property);
-    return kinds != finding.end() && std::ranges::count(kinds->second, symptom.kind) > 0;
+    return kinds != finding.end() && sim::contains(kinds->second, symptom.kind);
 }
 
 /// Completes `anomaly` with information from the verdict `whole`. `whole` is based on all events,
@@ -129,8 +128,7 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     if (!of_safety.empty()) return explained({of_safety}, whole, of_clients, finding);
     if (!of_liveness.empty())
         return explained({of_liveness, stalled_in(of_clients)}, whole, of_clients, finding);
-    std::vector<std::string> names;
-    for (const auto& each : finding) names.push_back(each.first);
+    const std::vector<std::string> names = sim::keys_of(finding);
     return sim::Failure(fmt::format(
         "the model violates {}, but only the events inside its nodes show that to the checkers, "
         "and a real Kafka has no such events",

@@ -56,7 +56,7 @@ std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, 
 void add_comparison(std::vector<std::string>& hints, const SavedRun& model, const SavedRun& run) {
     for (std::string& each : differences(model.log, run.log)) hints.push_back(std::move(each));
     for (const std::string& note : run.summary.notes) {
-        if (std::ranges::count(model.summary.notes, note) + std::ranges::count(hints, note) == 0)
+        if (std::ranges::count(model.summary.notes, note) + !sim::contains(hints, note))
             hints.push_back(note);
     }
 }
@@ -76,9 +76,7 @@ std::string violations_in_words(const checkers::Verdict& verdict, std::string_vi
 const checkers::PropertyVerdict* first_violation(const checkers::Verdict& verdict) {
     const checkers::PropertyVerdict* leading = verdict.leading();
     if (leading && leading->has_violation()) return leading;
-    const auto found =
-        std::ranges::find_if(verdict.properties, &checkers::PropertyVerdict::has_violation);
-    return found == verdict.properties.end() ? nullptr : &*found;
+    return sim::find_where(verdict.properties, &checkers::PropertyVerdict::has_violation);
 }
 
 std::string_view KafkaRun::outcome() const {

@@ -86,8 +86,7 @@ bool has_kind(const HuntResult& result, const char* property) {
 }
 
 std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
-    const auto count = result.endings.find(std::string(to_string(ending)));
-    return count == result.endings.end() ? 0 : count->second;
+    return sim::value_or(result.endings, std::string(to_string(ending)), 0);
 }
 
 /// A reason why a hunt does not pass, other than a failure that it found.
@@ -108,8 +107,7 @@ HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) 
     if (result.runs > 0 && runs_that_ended(result, kNoVerdict) == result.runs) {
         return {ExitCode::kBadInput, "no run has a verdict"};
     }
-    std::vector<std::string_view> missing;
-    for (const Probe& each : missing_probes(result)) missing.push_back(each.name);
+    const auto missing = sim::collect<std::string_view>(missing_probes(result), &Probe::name);
     if (demands.all_probes && !missing.empty()) {
         return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
     }

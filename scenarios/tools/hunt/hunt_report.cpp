@@ -60,8 +60,7 @@ std::string effect_of_failure(const Failure& failure) {
     const std::string& name = failure.property;
     if (failure.signature.ends_with(kNotAsExpected))
         return "did not meet the scenario's expectation for " + name;
-    if (const auto effect = kEffects.find(name); effect != kEffects.end())
-        return std::string(effect->second);
+    if (const auto* effect = sim::lookup(kEffects, name)) return std::string(*effect);
     if (name.starts_with(kLimitPrefix))
         return "exceeded the limit for " + name.substr(kLimitPrefix.size());
     if (name.starts_with("impact.")) return "had an impact that --strict rejects";
@@ -292,8 +291,7 @@ private:
                 harmless.push_back(fmt::format("only {} faults ({})", kind, runs(alone.runs)));
                 continue;
             }
-            std::vector<std::string> advice;
-            for (const auto& [text, count] : alone.advice) advice.push_back(text);
+            std::vector<std::string> advice = sim::keys_of(alone.advice);
             sim::stable_sort(advice, std::greater(),
                              [&all = alone.advice](const auto& text) { return all.at(text); });
             document_.paragraph(fmt::format(

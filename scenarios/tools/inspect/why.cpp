@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
-#include <optional>
 #include <variant>
 #include <vector>
 
@@ -63,8 +62,7 @@ std::vector<FaultRow> faults_of(const WhyReport& report) {
     std::vector<FaultRow> rows;
     for (std::size_t i = 0; i < report.run.plan.faults.size(); ++i) {
         FaultRow row{.fault = i, .what = std::string(name_of(report.run.plan.faults[i].action))};
-        const auto story = std::ranges::find(begun, i, &BegunFault::fault);
-        if (story != begun.end()) {
+        if (const auto* story = sim::find_by(begun, i, &BegunFault::fault)) {
             row.what = story->what;
             row.at = story->at;
         }
@@ -95,7 +93,7 @@ void add_needs(reports::Document& document, const WhyReport& report, const repor
                                       time(*row.latest));
         }
         const auto step = std::ranges::find_if(story.steps, [&](const reports::StoryStep& each) {
-            return std::ranges::count(each.faults, static_cast<std::int64_t>(row.fault)) > 0;
+            return sim::contains(each.faults, static_cast<std::int64_t>(row.fault));
         });
         const std::string name = step == story.steps.end()
                                      ? fmt::format("\"{}\"", row.what)

@@ -4,17 +4,13 @@
 #include <deque>
 #include <optional>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "model/client/consumer/record.h"
 #include "model/client/offsets.h"
 #include "model/client/rebalance_listener.h"
 #include "model/types.h"
-#include "scenarios/plan/plan.h"
-#include "scenarios/workloads/group_member/restarting_member.h"
 #include "scenarios/workloads/record_facts.h"
-#include "sim/fiber.h"
 #include "sim/sync/condition.h"
 #include "sim/sync/task_group.h"
 #include "sim/time.h"
@@ -70,11 +66,6 @@ private:
     sim::Condition changed_;  // Notified when records are added or a record has been processed.
 };
 
-bool is_among(const std::vector<model::TopicPartition>& partitions,
-              const model::TopicPartition& partition) {
-    return std::ranges::find(partitions, partition) != partitions.end();
-}
-
 void RecordProcessor::add(const model::client::PartitionRecords& records) {
     const RecordOffsets offsets(plan_.commit_leader_epoch);
     for (const model::wire::Record& record : records.records) {
@@ -116,9 +107,9 @@ void RecordProcessor::wait_until_idle(sim::Fiber& fiber) {
 void RecordProcessor::drop(sim::Fiber& fiber,
                            const std::vector<model::TopicPartition>& partitions) {
     std::erase_if(waiting_,
-                  [&](const Waiting& each) { return is_among(partitions, each.partition); });
+                  [&](const Waiting& each) { return sim::contains(partitions, each.partition); });
     changed_.wait_until(fiber, sim::Deadline::never(),
-                        [&] { return !current_ || !is_among(partitions, *current_); });
+                        [&] { return !current_ || !sim::contains(partitions, *current_); });
 }
 
 void RecordProcessor::forget(const std::vector<model::TopicPartition>& partitions) {
@@ -233,7 +224,7 @@ void GroupMember::read_again(sim::Fiber& fiber, const Records& records) {
     const RecordOffsets offsets(membership_.commit_leader_epoch);
     const Partitions assigned = consumer_->assignment();
     for (const model::client::PartitionRecords& some : records) {
-        if (std::ranges::find(assigned, some.partition) == assigned.end()) continue;
+        if (!sim::contains(assigned, some.partition)) continue;
         consumer_->seek(fiber, some.partition, offsets.at(some.records.front()));
     }
 }

@@ -1,7 +1,6 @@
 #include "model/client/consumer/group/group_leader.h"
 
 #include <algorithm>
-#include <cstdint>
 #include <utility>
 
 #include "model/group/assignors/consumer_protocol.h"
@@ -31,7 +30,7 @@ void keep_old_claims(group::ClientAssignment& assignment,
         if (claims.generation == latest) continue;
         auto& assigned = assignment[member];
         for (const TopicPartition& partition : claims.owned_partitions) {
-            const bool has_it = std::ranges::find(assigned, partition) != assigned.end();
+            const bool has_it = sim::contains(assigned, partition);
             if (!has_it) assigned.push_back(partition);
         }
     }

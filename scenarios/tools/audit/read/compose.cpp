@@ -124,7 +124,7 @@ bool read_topics_of_command(const ComposeService& service, std::string command, 
     for (auto call = std::ranges::find_if(words, is_tool); call != words.end();) {
         const auto end = std::find_if(call + 1, words.end(), is_tool);
         const std::span<const std::string> options(std::exchange(call, end), end);
-        if (std::ranges::count(options, "--create") == 0) continue;
+        if (!sim::contains(options, "--create")) continue;
         Topic topic{.name = "created-by-" + service.name, .replication_factor = 0};
         for (std::size_t i = 0; i + 1 < options.size(); ++i) {
             const std::string& value = options[i + 1];
@@ -169,10 +169,8 @@ void read_broker_storage(const ComposeService& service, const ContainerImage& im
             // `image.volume`. The container's user cannot write to a volume that is mounted at any
             // other folder.
             const std::string moved = image.volume + (key == "log.dirs" ? "" : "/metadata");
-            const auto own = node.section.places.find(key);
-            Place place = own == node.section.places.end()
-                              ? service.place_of_new(image.prefix + "LOG_DIRS")
-                              : own->second;
+            const auto* own = sim::lookup(node.section.places, key);
+            Place place = own ? *own : service.place_of_new(image.prefix + "LOG_DIRS");
             place.edit.text.replace(place.edit.text.find("{value}"), 7, moved);
             node.section.places.emplace(Change::kVolumes, place);
         }

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <utility>
 
 #include "scenarios/batch/shrink/shrink.h"
 #include "scenarios/batch/workers/run_plans.h"
@@ -49,9 +48,8 @@ Examples::Examples(const RowRuns& runs, AuditResult& result, std::filesystem::pa
             if (result.rows[row].cells[harm].runs == 0) continue;
             const RowRuns::Job job{RowRuns::kUnchanged, row,
                                    clearest_run(runs.unchanged(row), harm)};
-            const auto same = std::ranges::find(chosen_, job, &Example::job);
-            Example& example =
-                same != chosen_.end() ? *same : chosen_.emplace_back(Example{job, {}});
+            auto* same = sim::find_by(chosen_, job, &Example::job);
+            Example& example = same ? *same : chosen_.emplace_back(Example{job, {}});
             example.harms.push_back(harm);
         }
     }

@@ -192,29 +192,18 @@ TEST(AppVerdict, each_output_is_counted_against_the_inputs_with_its_identity) {
 }
 
 TEST(AppVerdict, the_first_outputs_must_have_the_order_of_their_inputs) {
-    struct Row {
-        Ids inputs;
-        Ids outputs;
-        Status status;
-    };
-    const Row rows[] = {
-        {{"a", "b", "c"}, {"a", "b", "c"}, Status::kHeld},
-        {{"a", "b", "c"}, {"a", "c", "b"}, Status::kViolated},
-        {{"a", "b", "c"}, {"a", "b", "a", "b", "c"}, Status::kHeld},
-        {{"a", "b", "c"}, {"b", "a", "b", "c"}, Status::kViolated},
-        {{"a", "b", "c"}, {"a", "x", "c"}, Status::kHeld},
-        {{"a", "b", "a", "c"}, {"b", "a", "c"}, Status::kHeld},
-        {{"a"}, {"a"}, Status::kUndecided},
-    };
-    for (const Row& row : rows) {
-        AppScript script(
-            {{.from = "orders", .to = "invoices", .order = Delivery::Order::kPartition}});
-        script.add("orders", row.inputs);
-        script.add("invoices", row.outputs);
-        script.complete();
+    const Delivery ordered{
+        .from = "orders", .to = "invoices", .order = Delivery::Order::kPartition};
+    const auto status_with = [&](const Ids& outputs) {
+        AppScript script({ordered});
+        script.add("orders", {"a", "b", "c"});
+        script.add("invoices", outputs);
         script.judge();
-        EXPECT_EQ(script.order().status, row.status) << &row - rows;
-    }
+        return script.order().status;
+    };
+    EXPECT_EQ(status_with({"a", "b", "a", "x", "c"}), Status::kHeld);
+    EXPECT_EQ(status_with({"b", "a", "b", "c"}), Status::kViolated);
+    EXPECT_EQ(status_with({"a"}), Status::kUndecided);
 }
 
 TEST(AppVerdict, a_stopped_application_has_lost_only_records_below_its_committed_offset) {

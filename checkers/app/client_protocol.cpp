@@ -302,7 +302,7 @@ Habit habit_of(const Delivery& delivery, const Traffic& traffic) {
         });
         const sim::EventId marked =
             delivery.from.empty() ? input.event : traffic.first_commit_past(input, groups);
-        if (output == same.end() || marked == kNoEvent) continue;
+        if (output == same.end() || output->is_assumed || marked == kNoEvent) continue;
         const bool is_line = !output->send.known();
         habit.all += 1;
         if (marked < (is_line ? output->event : traffic.book.sends().at(output->send).ended))

@@ -68,18 +68,18 @@ const PropertyVerdict* failure_with_party(const checkers::Verdict& verdict,
 }
 
 void add_responsible(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
+    const auto add = [&](const PropertyVerdict& each) {
+        if (&each != headline.about)
+            add_sentence(all, fmt::format("in addition, {} ({})", each.summary, each.name));
+        add_sentence(all, in_words(*each.responsible));
+    };
     const PropertyVerdict* failure = failure_with_party(verdict, headline);
     if (!failure) return;
-    for (const PropertyVerdict* each :
-         {failure, verdict.find(checkers::Property::kClientProtocol)}) {
-        const auto is_told = [&](const std::string& one) {
-            return one.find(each->summary) != one.npos;
-        };
-        if (!each || !each->responsible || std::ranges::any_of(all, is_told)) continue;
-        if (each != headline.about)
-            add_sentence(all, fmt::format("in addition, {} ({})", each->summary, each->name));
-        add_sentence(all, in_words(*each->responsible));
-    }
+    add(*failure);
+    const PropertyVerdict* protocol = verdict.find(checkers::Property::kClientProtocol);
+    if (protocol && protocol->responsible &&
+        protocol->responsible->party != failure->responsible->party)
+        add(*protocol);
 }
 
 /// Adds sentences for what the headline does not mention: other serious impacts (such as lost

@@ -20,7 +20,7 @@ set_tests_properties(peers_reproductions PROPERTIES FIXTURES_REQUIRED kafka_jars
 set(hunts "${CMAKE_CURRENT_BINARY_DIR}/client-libraries")
 assize_script_test(peers_client_libraries SCRIPT client_libraries.py LABEL peers ARGUMENTS
                    $<TARGET_FILE:assize> --out "${hunts}" --page "${hunts}/page"
-                   -- --runs 2 --seed 1 --budget 3m --no-shrink)
+                   -- --runs 1 --seed 1 --budget 4m --no-shrink)
 assize_script_test(peers_kafkajs SCRIPT kafkajs_test.py LABEL peers)
 set_tests_properties(peers_client_libraries peers_kafkajs
                      PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)

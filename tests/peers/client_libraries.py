@@ -140,9 +140,10 @@ def page(hunts: list[Hunt], options: list[str]) -> str:
             [hunt]({GUIDE}#hunting) of each program."""),
         "## Sessions",
         paragraph(f"""The page was written on {datetime.date.today()}. The hunts had
-            {sessions:,} sessions in all, not counting the sessions for shrinking. The first
-            session of each hunt has no faults. A hunt without a failure does not show that a
-            library is correct, and a hunt of a few sessions shows only that the program runs."""),
+            {sessions:,} sessions in all. This number does not include the sessions for shrinking,
+            or the session without faults that a hunt must pass first. A hunt without a failure does
+            not show that a library is correct, and a hunt of a few sessions shows only that the
+            program runs."""),
         f"The hunts used {used}.",
         "| Library | Version | Program | First seed | Sessions | Held | Failed | Undecided | "
         "Notes |\n|---|---|---|---:|---:|---:|---:|---:|---|\n" + "\n".join(map(row, hunts)),

@@ -137,9 +137,11 @@ void JavaProducer::on_notice(sim::Fiber&, const std::string& name, DriverMessage
     // The results of a batch's records arrive in their order, so the first one ends the batch.
     const bool ends_batch = batch && !std::exchange(batch->has_ended, true);
     if (name == "!failed") {
-        // A record that the proxy has not seen may still wait in the buffer of a socket.
-        const bool may_be_written = !batch || batch->unrefuted > 0;
+        // An attempt that the proxy has not seen may still wait in the buffer of a socket. This
+        // can be the first attempt, or a retry that started just before the batch expired.
         const ErrorCode error = *notice.error();
+        const bool may_be_written =
+            !batch || batch->unrefuted > 0 || error == ErrorCode::kRequestTimedOut;
         if (ends_batch) {
             emit(model::ProducerBatchFailed{batch->partition, batch->number, batch->records,
                                             to_string(error), may_be_written},

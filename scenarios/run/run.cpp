@@ -97,7 +97,9 @@ std::optional<std::string> note_on_short_healing(const Plan& plan,
 
 bool is_empty_run(const Plan& plan, const RunResult& result) {
     // A run with a violation is not empty. After `assize shrink`, a plan may violate a guarantee
-    // without sending any record.
+    // without sending any record. On a fixed release, that plan must show that the guarantee holds.
+    if (plan.expect.contains(std::string(to_string(checkers::Property::kClusterRecovers))))
+        return false;
     const auto is_violated = [](const checkers::PropertyVerdict& each) {
         return each.caveat || (each.status == checkers::Status::kViolated &&
                                each.promise == checkers::Promise::kPromised);

@@ -7,6 +7,7 @@
 #include "model/metadata/features.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/refusals.h"
+#include "sim/numbers.h"
 
 namespace assize::scenarios {
 namespace {
@@ -41,6 +42,11 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
             return !real::lasting_refusals(alone, "", Clock::kVirtual).empty();
         });
     }
+    // Kafka's first batch of metadata is larger than the model's, and must fit into one segment.
+    const auto segment = plan.cluster.settings.find("internal.metadata.log.segment.bytes");
+    if (plan.on && segment != plan.cluster.settings.end() &&
+        sim::parse_number<std::int64_t>(segment->second) < 4096)
+        segment->second = "4096";
     if (plan.on && !is_release_at_least(parts.nodes_version, 4, 1)) {
         const auto roll_by_time = [](TopicPlan& topic) {
             if (topic.config.erase("internal.segment.bytes") > 0)

@@ -32,6 +32,16 @@ TEST(FitToRealParts, removes_an_unsupported_fault_only_if_it_is_random) {
     EXPECT_EQ(plan.on, "kafka:4.4.0");
 }
 
+TEST(FitToRealParts, enlarges_segments_that_are_too_small_for_real_metadata) {
+    const std::string key = "internal.metadata.log.segment.bytes";
+    Plan plan = small_plan();
+    plan.cluster.settings[key] = "1000";
+    EXPECT_EQ(fit_to({.clients = "java:4.4.0", .clients_version = "4.4.0"}, plan), "");
+    EXPECT_EQ(plan.cluster.settings[key], "1000");
+    EXPECT_EQ(fit_to(nodes_of_release("4.4.0"), plan), "");
+    EXPECT_EQ(plan.cluster.settings[key], "4096");
+}
+
 TEST(FitToRealParts, follows_the_release) {
     const auto fits = [](const char* version, Plan plan) {
         return fit_to(nodes_of_release(version), plan).empty();

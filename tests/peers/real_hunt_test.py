@@ -5,6 +5,7 @@ import shlex
 import subprocess
 import sys
 import tempfile
+import tomllib
 import unittest
 from pathlib import Path
 
@@ -51,6 +52,18 @@ class RealHuntTest(unittest.TestCase):
         self.assertIn('on = "kafka:3.9.2"', Path(kind["plan"]).read_text())
         again = self.hunt(*shlex.split(kind["reproduce"])[1:])
         self.assertEqual(again["trace_hash"], found["trace_hash"])
+
+    def test_the_kept_plans_fail_on_their_releases_and_pass_on_a_fixed_one(self):
+        folder = self.enterContext(tempfile.TemporaryDirectory())
+        plans = sorted(Path(__file__).parents[2].glob("docs/kafka/hunts/*_on_3.*.toml"))
+        self.assertEqual(len(plans), 2)
+        for plan in plans:
+            (guarantee,) = tomllib.loads(plan.read_text())["expect"]
+            for target in ([], ["--on=kafka:4.4.0", f'--set=expect={{"{guarantee}"="held"}}']):
+                with self.subTest(plan=plan.name, target=target):
+                    done = subprocess.run([PROGRAM, "run", plan, "--out", folder, *target],
+                                          capture_output=True, text=True, check=False)
+                    self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
 
 if __name__ == "__main__":

@@ -32,6 +32,18 @@ bool has_no_leader(std::string_view partition, const RunState& run) {
     return state && !state->leader;
 }
 
+/// Returns true if a tombstone for the key may have been written, although no client has seen it.
+/// Compaction can then remove both the tombstone and the earlier values of the key.
+bool may_have_unseen_tombstone(std::uint32_t key, std::string_view partition,
+                               const state::Ledger& ledger) {
+    if (ledger.sees_nodes() || key == state::kNoNumber) return false;
+    return std::ranges::any_of(ledger.sends().tombstones(), [&](const auto& each) {
+        const state::Send send = ledger.sends().at(each.first);
+        return send.key == key && ledger.word(send.topic) == topic_of(partition) &&
+               !send.failed() && ledger.record_index().locations_of(each.first).empty();
+    });
+}
+
 }  // namespace
 
 // --- Acknowledgements ------------------------------------------------------------------------
@@ -184,11 +196,14 @@ void AckedSurvives::note_deletions(const RunState& run) {
             const std::string& name = ledger_.partition_name(each.partition);
             const std::uint32_t number = names_.find(name);
             if (key == state::kNoNumber || number == state::kNoNumber ||
-                each.written == state::kNoNumber || ledger_.find_partition(name) != each.partition)
+                ledger_.find_partition(name) != each.partition)
                 continue;
             const auto row = row_at(number, each.offset);
+            // Without the nodes' events, a location is known because a consumer has read it.
             const bool is_committed =
-                ledger_.logs().written()[each.written].committed != state::kNoEvent;
+                each.written == state::kNoNumber
+                    ? !ledger_.sees_nodes()
+                    : ledger_.logs().written()[each.written].committed != state::kNoEvent;
             if (is_committed && row && row->send == send && row->is_expired_tombstone)
                 note(number, ledger_.word(key), each.offset);
         }
@@ -232,15 +247,21 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
         const auto lost = lost_earlier(acked, run);
         return lost ? lost : count_in(tally.deleted);
     }
+    const auto count_as_unknown = [&] {
+        tally.has_unknown_with_all |= acked.acks < 0 && !run.is_too_late_to_check(acked.event);
+        return count_in(tally.unknown);
+    };
     if (!partition.final_read || (acked.offset >= partition.final_read->end && acked.ref.known() &&
                                   may_survive_unread(acked.ref, run))) {
         tally.unread.insert(names_[acked.partition]);
-        tally.has_unknown_with_all |= acked.acks < 0 && !run.is_too_late_to_check(acked.event);
-        return count_in(tally.unknown);
+        return count_as_unknown();
     }
     const auto found = partition.read.find(acked.offset);
     if (found && found->value == acked.value) return count_in(tally.survived);
     if (!found && is_compacted_away(acked)) return count_in(tally.deleted);
+    if (!found && partition.is_compacted &&
+        may_have_unseen_tombstone(acked.key, names_[acked.partition], ledger_))
+        return count_as_unknown();
     return Lost{acked, &*partition.final_read, found ? std::optional(found->value) : std::nullopt};
 }
 
@@ -305,9 +326,10 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
     if (found.unknown <= 0) return findings;
-    CHECKER_ASSERT(!found.unread.empty(),
-                   "an unchecked record is in a partition that was not read");
-    findings.doubts = {unchecked_records(found.unknown, why_unread(*found.unread.begin(), run))};
+    const std::string why = found.unread.empty()
+                                ? "a tombstone that no client has seen may have deleted the key"
+                                : why_unread(*found.unread.begin(), run);
+    findings.doubts = {unchecked_records(found.unknown, why)};
     findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
     return findings;
 }

@@ -16,6 +16,36 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 
 HELD, VIOLATED, UNDECIDED, USAGE, BAD_INPUT, MISSING = 0, 1, 2, 64, 65, 70
 
+# The leader writes a tombstone, but the producer gets no response. Compaction then removes the
+# tombstone and the value before it.
+UNACKNOWLEDGED_TOMBSTONE = """
+[cluster]
+timeouts = "short"
+[cluster.config]
+"log.cleaner.backoff.ms" = 200
+[[topic]]
+name = "orders"
+[topic.config]
+"cleanup.policy" = "compact"
+"delete.retention.ms" = 300
+"min.cleanable.dirty.ratio" = 0.01
+"segment.ms" = 300
+[[producer]]
+config = { "delivery.timeout.ms" = 1000, "request.timeout.ms" = 500, "linger.ms" = 0 }
+sends = [
+    [100000, "orders", 0, "deleted", 100], [2100000, "orders", 0, "deleted", -1],
+    [5000000, "orders", 0, "other", 100], [7000000, "orders", 0, "other", 100],
+    [9000000, "orders", 0, "other", 100], [11000000, "orders", 0, "other", 100],
+]
+[phases]
+warm_up = "2s"
+faults = "12s"
+[[fault]]
+at = "0s"
+message = { api = "Produce", side = "response", fate = "drop" }
+for = "2s"
+"""
+
 
 class InFolder(unittest.TestCase):
     def setUp(self) -> None:
@@ -104,6 +134,14 @@ class ClientsOnly(InFolder):
     def test_a_topic_that_is_created_again_is_undecided_and_not_lost(self):
         self.assertIn("created again", self.assize("run topic_recreated --clients-only", UNDECIDED))
         self.assertEqual(self.verdict()["account"]["lost"], 0)
+
+    def test_an_unacknowledged_tombstone_is_no_evidence_of_a_loss(self):
+        scenario = self.folder / "own.toml"
+        scenario.write_text(UNACKNOWLEDGED_TOMBSTONE)
+        self.assertIn("a tombstone that no client has seen",
+                      self.assize("run own.toml --clients-only", UNDECIDED))
+        scenario.write_text(UNACKNOWLEDGED_TOMBSTONE + '[[consumer]]\ntopics = ["orders"]\n')
+        self.assize("run own.toml --clients-only", HELD)
 
 
 if __name__ == "__main__":

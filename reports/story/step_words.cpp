@@ -149,6 +149,8 @@ constexpr StepWords kStepSentences[] = {
      "{who} adds offset {offset} of {partition} to transaction {transaction}"},
     {model::OffsetPending::kName, "",
      "{who} stores offset {offset} of {partition} in an open transaction"},
+    {model::TransactionEndBegan::kName, "",
+     "{who} asks to [?commit commit][!commit abort] transaction {transaction}"},
     {model::TransactionEnded::kName, "outcome=done",
      "{who} learns that transaction {transaction} is [?commit committed][!commit aborted]"},
     {model::TransactionEnded::kName, "",
@@ -160,6 +162,8 @@ constexpr StepWords kStepSentences[] = {
     {model::TransactionCoordinatorLoaded::kName, "", "{who} becomes the transaction coordinator"},
     {model::TransactionVerified::kName, "",
      "{who} verifies that the transaction includes {partition}"},
+    {model::ProducerBatchSent::kName, "", "{who} sends a batch for {partition} to {broker:node}"},
+    {model::AppAccepted::kName, "", "the application reports that it has accepted {identity}"},
     {model::MessageSent::kName, "", "{who} sends the {api} {side}"},
     {model::MessageReceived::kName, "", "{who} receives the {api} {side}"},
     // The end of the run.

@@ -247,7 +247,12 @@ Responsibility party_by_guarantee(const PropertyVerdict& property, bool has_brea
     }
     if (!row || row->category == PropertyCategory::kApp)
         return {Party::kUnknown, "the application and its library send the same requests"};
-    if (needs_nodes(row->property) || row->property == Property::kClusterRecovers)
+    // The invariants of these protocols include rules for clients.
+    const bool binds_clients = row->category == PropertyCategory::kProducer ||
+                               row->category == PropertyCategory::kTransaction ||
+                               row->category == PropertyCategory::kGroup;
+    if ((needs_nodes(row->property) && !binds_clients) ||
+        row->property == Property::kClusterRecovers)
         return {Party::kCluster, "this guarantee does not depend on what clients do"};
     if (row->property == Property::kAckedSurvives && !has_breach)
         return {Party::kCluster, "a broker had acknowledged the records"};

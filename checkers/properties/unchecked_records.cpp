@@ -75,6 +75,19 @@ std::optional<std::string> damage_at_leader(std::string_view partition, const Ru
                        *damaged, partition, run.setup().node_name(*state->leader));
 }
 
+bool may_have_unseen_tombstone(state::SendRef record, const RunState& run) {
+    const state::Ledger& ledger = run.ledger();
+    const state::Send own = ledger.sends().at(record);
+    if (ledger.sees_nodes() || own.key == state::kNoNumber || own.partition == state::kNoNumber ||
+        !run.may_compact(ledger.partition_name(own.partition)))
+        return false;
+    return std::ranges::any_of(ledger.sends().tombstones(), [&](const auto& each) {
+        const state::Send send = ledger.sends().at(each.first);
+        return send.key == own.key && send.topic == own.topic && !send.failed() &&
+               ledger.record_index().locations_of(each.first).empty();
+    });
+}
+
 Violation unchecked_records(std::int64_t records, const std::string& why) {
     const std::string summary =
         fmt::format("{} acknowledged record{} could not be checked{}{}", records,

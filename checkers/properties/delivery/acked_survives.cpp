@@ -32,18 +32,6 @@ bool has_no_leader(std::string_view partition, const RunState& run) {
     return state && !state->leader;
 }
 
-/// Returns true if a tombstone for the key may have been written, although no client has seen it.
-/// Compaction can then remove both the tombstone and the earlier values of the key.
-bool may_have_unseen_tombstone(std::uint32_t key, std::string_view partition,
-                               const state::Ledger& ledger) {
-    if (ledger.sees_nodes() || key == state::kNoNumber) return false;
-    return std::ranges::any_of(ledger.sends().tombstones(), [&](const auto& each) {
-        const state::Send send = ledger.sends().at(each.first);
-        return send.key == key && ledger.word(send.topic) == topic_of(partition) &&
-               !send.failed() && ledger.record_index().locations_of(each.first).empty();
-    });
-}
-
 }  // namespace
 
 // --- Acknowledgements ------------------------------------------------------------------------
@@ -259,8 +247,7 @@ std::optional<AckedSurvives::Lost> AckedSurvives::judge(const Acked& acked, cons
     const auto found = partition.read.find(acked.offset);
     if (found && found->value == acked.value) return count_in(tally.survived);
     if (!found && is_compacted_away(acked)) return count_in(tally.deleted);
-    if (!found && partition.is_compacted &&
-        may_have_unseen_tombstone(acked.key, names_[acked.partition], ledger_))
+    if (!found && acked.ref.known() && may_have_unseen_tombstone(acked.ref, run))
         return count_as_unknown();
     return Lost{acked, &*partition.final_read, found ? std::optional(found->value) : std::nullopt};
 }
@@ -326,9 +313,8 @@ Findings AckedSurvives::finish(const RunState& run) {
                          {"lost", found.lost},
                          {"without_offset", without_offset_}};
     if (found.unknown <= 0) return findings;
-    const std::string why = found.unread.empty()
-                                ? "a tombstone that no client has seen may have deleted the key"
-                                : why_unread(*found.unread.begin(), run);
+    const std::string why =
+        found.unread.empty() ? kUnseenTombstone : why_unread(*found.unread.begin(), run);
     findings.doubts = {unchecked_records(found.unknown, why)};
     findings.doubts.front().acks = found.with_all > 0 ? -1 : 1;
     return findings;

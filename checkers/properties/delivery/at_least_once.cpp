@@ -122,6 +122,11 @@ private:
                 found_.why_unchecked = "the records have no offset, and may have been deleted";
             return;
         }
+        if (may_have_unseen_tombstone(send, run_)) {
+            found_.unchecked += 1;
+            if (found_.why_unchecked.empty()) found_.why_unchecked = kUnseenTombstone;
+            return;
+        }
         const auto locations = ledger_.record_index().locations_of(send);
         Missing missing{.send = send, .read_span = last};
         if (!locations.empty()) missing.location = best(locations);

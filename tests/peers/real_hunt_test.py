@@ -10,6 +10,7 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
+HUNTS = Path(__file__).resolve().parents[2] / "docs/kafka/hunts"
 # The only replica loses the records that it has not synced. Only --strict rejects that.
 SCENARIO = """
 [cluster]
@@ -55,7 +56,7 @@ class RealHuntTest(unittest.TestCase):
 
     def test_the_kept_plans_fail_on_their_releases_and_pass_on_a_fixed_one(self):
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        plans = sorted(Path(__file__).parents[2].glob("docs/kafka/hunts/*_on_3.*.toml"))
+        plans = sorted(HUNTS.glob("*_on_3.*.toml"))
         self.assertEqual(len(plans), 2)
         for plan in plans:
             (guarantee,) = tomllib.loads(plan.read_text())["expect"]
@@ -64,6 +65,18 @@ class RealHuntTest(unittest.TestCase):
                     done = subprocess.run([PROGRAM, "run", plan, "--out", folder, *target],
                                           capture_output=True, text=True, check=False)
                     self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+
+    def test_a_follower_overflows_its_index_only_if_the_index_is_small(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        text = (HUNTS / "follower_overflows_index.toml").read_text()
+        control = text.replace("= 120", "= 10485760").replace('"violated"', '"held"')
+        for scenario in (text, control):
+            (folder / "own.toml").write_text(scenario)
+            done = subprocess.run([PROGRAM, "run", "own.toml", "--on=kafka:4.4.0"], cwd=folder,
+                                  capture_output=True, text=True, check=False)
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+            log = (folder / "out/latest/nodes/broker-2.log").read_text()
+            self.assertEqual("full time index" in log, scenario == text)
 
 
 if __name__ == "__main__":

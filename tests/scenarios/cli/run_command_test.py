@@ -469,11 +469,6 @@ class BadInput(Runs):
     def test_nothing_to_do_is_told(self):
         self.assert_refused(self.run_it(text=NOTHING_TO_DO), NOTHING_RAN, "nothing ran")
 
-    def test_the_recovery_of_a_cluster_can_be_checked_without_records(self):
-        for status, code in (("held", HELD), ("violated", VIOLATED)):
-            text = f'{NOTHING_TO_DO}\n[expect]\n"liveness.cluster-recovers" = "{status}"\n'
-            self.assertEqual(self.run_it(text=text).returncode, code)
-
 
 class BadOutput(Runs):
     def assert_held_but_not_saved(self, answer, file):

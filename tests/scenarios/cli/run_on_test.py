@@ -97,6 +97,10 @@ class PlanForKafka(InFolder):
         self.assize("run real.toml --on model", HELD)
         self.assertNotIn("target", self.verdict())
 
+    def test_a_shrunk_plan_without_records_shows_whether_the_cluster_recovers(self):
+        plan = Path(__file__).resolve().parents[3] / "docs/kafka/hunts/stray_log_on_3.6.2.toml"
+        self.assertIn("but it was held", self.assize(f"run {plan} --on model", VIOLATED))
+
 
 class ClientsOnly(InFolder):
     def test_guarantees_of_nodes_are_not_checked_and_never_held(self):

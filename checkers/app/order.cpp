@@ -67,14 +67,16 @@ std::vector<Placed> all_placed(const Delivery& delivery, const Traffic& traffic)
     const std::vector<Item> inputs = traffic.inputs_of(delivery);
     const std::vector<Item> outputs = traffic.outputs_of(delivery);
     std::vector<Placed> all;
-    for (auto next = inputs.begin(); next != inputs.end();) {
-        const std::int64_t identity = next->identity;
-        const auto own = std::ranges::equal_range(inputs, identity, {}, &Item::identity);
-        const auto results = std::ranges::equal_range(outputs, identity, {}, &Item::identity);
-        next = own.end();
+    for (std::size_t next = 0; next < inputs.size();) {
+        const std::int64_t identity = inputs[next].identity;
+        const auto matching = [identity](const std::vector<Item>& items) {
+            return std::span(std::ranges::lower_bound(items, identity, {}, &Item::identity),
+                             std::ranges::upper_bound(items, identity, {}, &Item::identity));
+        };
+        const std::span<const Item> own = matching(inputs);
+        next += own.size();
         if (identity == Item::kNoIdentity) continue;
-        const auto placed =
-            place_of({own.begin(), own.end()}, {results.begin(), results.end()}, delivery, traffic);
+        const auto placed = place_of(own, matching(outputs), delivery, traffic);
         if (placed) all.push_back(*placed);
     }
     sim::stable_sort(all, [](const Placed& a, const Placed& b) {

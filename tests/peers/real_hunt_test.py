@@ -60,11 +60,15 @@ class RealHuntTest(unittest.TestCase):
         self.assertEqual(len(plans), 2)
         for plan in plans:
             (guarantee,) = tomllib.loads(plan.read_text())["expect"]
-            for target in ([], ["--on=kafka:4.4.0", f'--set=expect={{"{guarantee}"="held"}}']):
+            for target, status in (([], "violated"), (["--on=kafka:4.4.0"], "held")):
                 with self.subTest(plan=plan.name, target=target):
-                    done = subprocess.run([PROGRAM, "run", plan, "--out", folder, *target],
-                                          capture_output=True, text=True, check=False)
-                    self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
+                    # The exit code does not tell, because a run on real nodes is undecided if it
+                    # creates a topic again.
+                    done = subprocess.run([PROGRAM, "run", plan, "--json", "--out", folder,
+                                           *target], capture_output=True, text=True, check=False)
+                    found = {each["name"]: each["status"]
+                             for each in json.loads(done.stdout)["properties"]}
+                    self.assertEqual(found[guarantee], status)
 
     def test_a_follower_overflows_its_index_only_if_the_index_is_small(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))

@@ -111,7 +111,8 @@ Fields<DeliveryPlan> fields_of(TableOf<DeliveryPlan>) {
             "guarantee", R"("exactly-once", "at-least-once" or "at-most-once")",
             Presence::kRequired),
         field<&D::order, WordCodec<DeliveryOrder, kOrderWords>>(
-            "order", R"(the inputs that stay in order: those of a "key" or of a "partition")"),
+            "order",
+            R"(inputs stay in order if they have the same "key", or the same "partition")"),
     };
 }
 

@@ -16,7 +16,7 @@ bool has_fault_for(const Plan& plan, std::string_view name, int seconds) {
 }
 
 /// Shrinks three faults of 48 s, which follow a number of other crashes. `fails` gets the number of
-/// the session among those of its plan.
+/// the session, which is counted separately for each plan.
 TriedPlan shrunk_with(const std::function<bool(const Plan&, int)>& fails, int sessions = 1'000,
                       std::size_t crashes = 0) {
     Plan plan = small_plan();

@@ -17,7 +17,7 @@
 
 namespace assize::scenarios {
 
-/// How long a fault lasts. With kOnce, a message fault affects a single message, and a stopped
+/// The duration of a fault. With kOnce, a message fault affects a single message, and a stopped
 /// process restarts as soon as possible. For kOutage, see length_of_outage().
 enum class AimedSpan : std::uint8_t { kOnce, kLasting, kOutage };
 
@@ -30,8 +30,8 @@ enum class AimedBroker : std::uint8_t { kAny, kOfWritten, kOfRead, kOfGroup, kOf
 struct AimedApi {
     std::string_view name;
     AimedBroker broker;
-    /// How often faults start at this request. The value is 1 if a client sends the request only
-    /// when it starts or recovers.
+    /// The relative frequency of faults that start at this request. The value is 1 if a client
+    /// sends the request only when it starts or recovers.
     std::uint64_t weight;
     bool writes = false;  // True if the request changes records, offsets, a transaction or a group.
 };

@@ -61,7 +61,7 @@ private:
     struct Reactions {
         std::set<std::string> requests = {};
         std::uint64_t times = 0;
-        /// How often the application neither repeated the request nor exited.
+        /// The number of times that the application neither repeated the request nor exited.
         std::uint64_t detours = 0;
         bool has_exited = false;
     };

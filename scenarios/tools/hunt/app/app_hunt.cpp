@@ -279,7 +279,7 @@ void ApplicationHunt::add(const std::shared_ptr<HuntedSession>& session) {
     const FailureKind* kind =
         outcome.failures.empty() ? nullptr : find_kind(kinds, outcome.failures.front());
     if (!hunt_.shrink || !kind || kind->was_known) return;
-    // Of several sessions with the same failure, the shortest one is the quickest to shrink.
+    // Keep the shortest session with this failure, because it is the quickest to shrink.
     auto& waiting = unshrunk_[static_cast<std::size_t>(kind - kinds.data())];
     if (!waiting || session->wall_ns < waiting->wall_ns) waiting = session;
 }

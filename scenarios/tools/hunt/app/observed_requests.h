@@ -1,7 +1,7 @@
 #pragma once
 
-// What a hunt learns about an application from the run folder of a session. If a file is damaged,
-// the functions return what they could read, because their results only guide the search.
+// These functions read the behaviour of an application from the run folder of a session. If a file
+// is damaged, they return what they could read, because their results only guide the search.
 
 #include <cstdint>
 #include <filesystem>

@@ -13,6 +13,7 @@
 #include "scenarios/plan/faults/api_errors.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/plan/target_text.h"
+#include "sim/containers.h"
 #include "sim/random.h"
 
 namespace assize::scenarios {
@@ -397,8 +398,7 @@ std::size_t FaultSearch::draw_api(Chain& chain) {
     std::vector<std::uint64_t> weights;
     for (const AimedApi& api : kAimedApis) {
         const std::string name(api.name);
-        const auto seen = aims_.seen.requests.find(name);
-        const std::int64_t times = seen == aims_.seen.requests.end() ? 0 : seen->second;
+        const std::int64_t times = sim::value_or(aims_.seen.requests, name, 0);
         // The rest of the chain is lost if it waits for a request that never comes.
         const bool will_come = chain.previous.empty() ? times > 0 : times > 3 && api.weight > 1;
         weights.push_back(will_come ? api.weight : known->requests.contains(name) * kMainRequest);
@@ -424,8 +424,7 @@ sim::Duration FaultSearch::draw_length(Chain& chain, const std::string& key) {
 
 /// Scales a weight, so that a combination becomes much less likely each time that it is tried.
 std::uint64_t FaultSearch::by_novelty(std::uint64_t weight, const std::string& combination) const {
-    const auto found = tried_.find(combination);
-    const std::uint64_t times = 1 + (found == tried_.end() ? 0 : found->second);
+    const std::uint64_t times = 1 + sim::value_or(tried_, combination, 0);
     return (weight << 40U) / times / times / times + 16;
 }
 

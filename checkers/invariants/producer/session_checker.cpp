@@ -49,7 +49,12 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
     ToLeader& known = found->second;
     const std::tuple latest(fact.broker.value(), *fact.producer_id, fact.producer_epoch);
     if (std::exchange(known.broker_id_and_epoch, latest) != latest) known.batches.clear();
-    if (!sim::contains(known.batches, fact.batch)) known.batches.push_back(fact.batch);
+    // A log recognizes a retry by its sequence number, even if the producer has rebuilt the batch.
+    std::erase_if(known.batches, [&](const Batch& each) {
+        return each.number == fact.batch ||
+               (fact.base_sequence && each.base_sequence == fact.base_sequence);
+    });
+    known.batches.push_back({fact.batch, fact.base_sequence});
     if (std::ssize(known.batches) <= kBatchesKnownToLogs) return;
     violations_.add(Invariant::kAtMostFiveInFlight, about_partition(fact.partition),
                     fmt::format("at most {} batches", kBatchesKnownToLogs),
@@ -59,7 +64,8 @@ void SessionChecker::begin(const model::ProducerBatchSent& fact, const sim::Even
 void SessionChecker::end(std::string_view partition, std::uint64_t batch, const sim::Event& event) {
     const auto session = under_way_.find(session_of(event));
     if (session == under_way_.end()) return;
-    if (auto* found = sim::lookup(session->second, partition)) std::erase(found->batches, batch);
+    if (auto* found = sim::lookup(session->second, partition))
+        std::erase_if(found->batches, [&](const Batch& each) { return each.number == batch; });
 }
 
 }  // namespace assize::checkers

@@ -35,13 +35,17 @@ private:
         Session session;
         sim::EventId event;
     };
+    struct Batch {
+        std::uint64_t number;
+        std::optional<std::int64_t> base_sequence;
+    };
     /// The batches of a partition that are in flight with the same broker, producer id and epoch
     /// as the latest batch. We keep their numbers, because sends and outcomes do not come in pairs.
     /// A batch that finds no connection is sent again without an outcome, and a batch can expire
     /// without having been sent.
     struct ToLeader {
         std::tuple<std::int32_t, std::int64_t, std::optional<std::int64_t>> broker_id_and_epoch;
-        std::vector<std::uint64_t> batches;
+        std::vector<Batch> batches;
     };
     using InFlight = std::map<std::string, ToLeader, std::less<>>;  // By partition.
 

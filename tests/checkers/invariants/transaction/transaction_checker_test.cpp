@@ -563,17 +563,13 @@ TEST_F(AdditionIsFollowed, by_a_record_with_more_partitions_which_forgets_nothin
     EXPECT_FALSE(is_known_bug("orders-0 orders-1"));
 }
 
-TEST_F(TransactionCheckerTest, rejects_a_sixth_batch_in_flight) {
-    for (std::uint64_t batch = 1; batch <= 6; ++batch) {
-        told.tell(1, ProducerBatchSent{.partition = "orders-0",
-                                       .batch = batch,
-                                       .broker = BrokerId(1),
-                                       .records = 1,
-                                       .crc = 1,
-                                       .attempt = 1,
-                                       .acks = -1,
-                                       .producer_id = 7});
-        EXPECT_EQ(violated(), batch < 6 ? "" : "at_most_five_in_flight");
+TEST_F(TransactionCheckerTest, rejects_a_sixth_batch_in_flight_unless_it_repeats_a_sequence) {
+    ProducerBatchSent sent{"orders-0", 0, BrokerId(1), 1, 1, 1, -1, 7};
+    for (const int sequence : {0, 0, 0, 0, 0, 0, 1, 2, 3, 4, 5}) {
+        sent.batch += 1;
+        sent.base_sequence = sequence;
+        told.tell(1, sent);
+        EXPECT_EQ(violated(), sequence < 5 ? "" : "at_most_five_in_flight");
     }
 }
 

@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <map>
-#include <span>
 #include <tuple>
 
 #include "checkers/core/witness.h"
@@ -302,9 +301,7 @@ Habit habit_of(const Delivery& delivery, const Traffic& traffic) {
     Habit habit;
     for (const Item& input : traffic.inputs_of(delivery)) {
         if (input.identity == Item::kNoIdentity || habit.all == kSample) continue;
-        const std::span same(
-            std::ranges::lower_bound(outputs, input.identity, {}, &Item::identity),
-            std::ranges::upper_bound(outputs, input.identity, {}, &Item::identity));
+        const Items same = with_identity(outputs, input.identity);
         const auto output = std::ranges::find_if(same, [&](const Item& each) {
             return !each.send.known() || traffic.book.sends().at(each.send).ok();
         });

@@ -15,8 +15,6 @@ namespace assize::checkers::app {
 
 namespace {
 
-using Items = std::span<const Item>;
-
 bool was_readable(const Item& item) {
     return item.presence <= Presence::kDeleted;
 }
@@ -26,9 +24,9 @@ bool may_be_readable(const Item& item) {
 }
 
 /// Removes the leading items that have `identity` from `rest`, and returns these items.
+/// Requires: No item has a lower identity.
 Items take_front(Items& rest, std::int64_t identity) {
-    std::size_t count = 0;
-    while (count < rest.size() && rest[count].identity == identity) ++count;
+    const std::size_t count = with_identity(rest, identity).size();
     return std::exchange(rest, rest.subspan(count)).first(count);
 }
 

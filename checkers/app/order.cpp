@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <span>
 
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
@@ -29,8 +28,8 @@ const std::string& id_of(const Item& item, const Traffic& traffic) {
 }
 
 /// Returns std::nullopt if the position of the input or of its first output is not certain.
-std::optional<Placed> place_of(std::span<const Item> inputs, std::span<const Item> outputs,
-                               const Delivery& delivery, const Traffic& traffic) {
+std::optional<Placed> place_of(Items inputs, Items outputs, const Delivery& delivery,
+                               const Traffic& traffic) {
     const auto was_written = [](const Item& each) { return each.presence <= Presence::kCut; };
     if (std::ranges::count_if(inputs, was_written) != 1) return std::nullopt;
     const auto place = [&](const Item& each) {
@@ -69,14 +68,10 @@ std::vector<Placed> all_placed(const Delivery& delivery, const Traffic& traffic)
     std::vector<Placed> all;
     for (std::size_t next = 0; next < inputs.size();) {
         const std::int64_t identity = inputs[next].identity;
-        const auto matching = [identity](const std::vector<Item>& items) {
-            return std::span(std::ranges::lower_bound(items, identity, {}, &Item::identity),
-                             std::ranges::upper_bound(items, identity, {}, &Item::identity));
-        };
-        const std::span<const Item> own = matching(inputs);
+        const Items own = with_identity(inputs, identity);
         next += own.size();
         if (identity == Item::kNoIdentity) continue;
-        const auto placed = place_of(own, matching(outputs), delivery, traffic);
+        const auto placed = place_of(own, with_identity(outputs, identity), delivery, traffic);
         if (placed) all.push_back(*placed);
     }
     sim::stable_sort(all, [](const Placed& a, const Placed& b) {

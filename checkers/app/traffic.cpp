@@ -49,6 +49,11 @@ std::vector<std::string> Delivery::topics() const {
     return all;
 }
 
+Items with_identity(Items items, std::int64_t identity) {
+    return {std::ranges::lower_bound(items, identity, {}, &Item::identity),
+            std::ranges::upper_bound(items, identity, {}, &Item::identity)};
+}
+
 Traffic::Traffic(const AppSetup& app_setup, const AppHistory& app_history,
                  const RunState& run_state)
     : setup(app_setup),

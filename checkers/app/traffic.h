@@ -4,6 +4,7 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -82,6 +83,11 @@ struct Item {
     /// started.
     bool is_assumed = false;
 };
+
+using Items = std::span<const Item>;
+/// Returns the items that have this identity.
+/// Requires: `items` is sorted by identity.
+Items with_identity(Items items, std::int64_t identity);
 
 /// A record in a response to a real consumer.
 struct Fetch {

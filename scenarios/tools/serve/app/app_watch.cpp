@@ -207,37 +207,50 @@ std::optional<Input> AppWatch::look() {
         !is_done && (is_rebalancing || progress.has(ClientProgress::Work::kAny));
     if (is_unsettled || has_work || may_repeat) busy_at_ = now;
 
-    const bool until_caught_up = ends_when_caught_up(plan);
-    const bool has_more = !has_all_input || faults.has_timed_step();
-    const bool is_awaited = progress.has(ClientProgress::Work::kAwaited);
+    const bool owes = owes_results(clients_, position);
     // An application that has never tried to commit may store its offsets elsewhere.
-    const bool needs_no_commit =
-        position.has_fetched && !activity.has_tried_commit() && !owes_results(clients_, position);
-    if (until_caught_up && (is_done || needs_no_commit) && !has_more) {
+    const bool needs_no_commit = position.has_fetched && !activity.has_tried_commit() && !owes;
+    const State state{.has_fetched = position.has_fetched,
+                      .is_done = is_done,
+                      .seems_done = is_done || needs_no_commit,
+                      .is_busy = has_work || may_repeat,
+                      .expects_more = !has_all_input || faults.has_timed_step(),
+                      .is_awaited = progress.has(ClientProgress::Work::kAwaited),
+                      .is_starting = is_starting};
+    if (ends_when_caught_up(plan) && state.seems_done && !state.expects_more) {
         if (faults.has_active_fault()) return Input{Input::Kind::kHeal};
         const auto least = !is_done                     ? kQuietBeforeFirstCommit
                            : position.ungrouped.empty() ? kQuietAfterCommits
                                                         : kQuietWithoutCommits;
-        if (is_quiet_for(least) && !is_awaited && !owes_results(clients_, position))
+        if (is_quiet_for(least) && !state.is_awaited && !owes)
             return Application::input_of({kCaughtUp, true});
     }
-    if (clients_.requests() == 0 || now - clients_.application()->started_at() < source_.patience())
+    return end_by_timeout(state);
+}
+
+std::optional<Input> AppWatch::end_by_timeout(const State& state) const {
+    using enum model::AppEnd;
+    const ClientProgress& progress = clients_.recorder().activity().progress();
+    const sim::Instant now = clients_.world().simulation().now();
+    const sim::Duration timeout = source_.patience();
+    if (clients_.requests() == 0 || now - clients_.application()->started_at() < timeout)
         return std::nullopt;
-    if ((!is_done || is_awaited) && progress.longest_wait(now) >= source_.patience())
+    if ((!state.is_done || state.is_awaited) && progress.longest_wait(now) >= timeout)
         return Application::input_of({kNoProgress, false});
     // A member can lose its place long after the last progress, and then gets its own timeout.
-    if (progress.stalled_for(now) < source_.patience() * (is_awaited ? 2 : 1)) return std::nullopt;
+    if (progress.stalled_for(now) < timeout * (state.is_awaited ? 2 : 1)) return std::nullopt;
     // Do not wait for a stopped broker to return. Its return would hide that the application needed
     // it.
     const bool may_hide =
-        has_all_input && !is_done && !needs_no_commit && faults.has_active_fault();
-    if (position.has_fetched && has_more && !may_hide) return std::nullopt;
-    if (!until_caught_up || !position.has_fetched || is_starting)
+        clients_.has_fed_all() && !state.seems_done && clients_.fault_driver().has_active_fault();
+    if (state.has_fetched && state.expects_more && !may_hide) return std::nullopt;
+    if (!ends_when_caught_up(clients_.world().plan()) || !state.has_fetched || state.is_starting)
         return Application::input_of({kNoProgress, false});
     // The work may be incomplete here. For example, a crashed application instance may have left a
     // transaction open, which only the transaction timeout ends.
-    const bool is_complete = (is_done || needs_no_commit) && !has_work && !may_repeat;
-    return Application::input_of({is_complete && !is_awaited ? kCaughtUp : kIdle, is_complete});
+    const bool is_complete = state.seems_done && !state.is_busy;
+    const bool has_caught_up = is_complete && !state.is_awaited;
+    return Application::input_of({has_caught_up ? kCaughtUp : kIdle, is_complete});
 }
 
 void AppWatch::note_outputs(bool is_disturbed) {

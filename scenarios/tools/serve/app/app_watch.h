@@ -23,6 +23,18 @@ public:
     std::optional<Input> look();
 
 private:
+    /// The state of the application at one call of look().
+    struct State {
+        bool has_fetched;   // It has fetched all records that its input has so far.
+        bool is_done;       // Its input is complete, and it has fetched and committed all of it.
+        bool seems_done;    // It is done, or it has fetched everything and needs no commits.
+        bool is_busy;       // Input or a transaction is unfinished, or it may repeat a request.
+        bool expects_more;  // More input will come, or a fault will start or end.
+        bool is_awaited;    // One of its consumers still has to regain its place in a group.
+        bool is_starting;   // One of its copies has not finished starting.
+    };
+    /// Returns the end of the test if the application has made no progress for its timeout.
+    std::optional<Input> end_by_timeout(const State& state) const;
     /// Returns true if the application has had no output for longer than it usually pauses.
     bool is_quiet_for(sim::Duration least) const;
     void note_outputs(bool is_disturbed);

@@ -7,10 +7,19 @@
 #include "model/metadata/features.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/refusals.h"
+#include "scenarios/tools/run/load_plan.h"
 #include "sim/numbers.h"
 
 namespace assize::scenarios {
 namespace {
+
+/// The smallest values that the swarm's settings may have on real nodes.
+constexpr std::pair<const char*, std::int64_t> kLeastOnRealNodes[] = {
+    // Kafka's first batch of metadata is larger than the model's, and must fit into one segment.
+    {"internal.metadata.log.segment.bytes", 4096},
+    // A known defect would hide other failures (docs/kafka/follower-overflows-index.md).
+    {"log.index.size.max.bytes", 1 << 20},
+};
 
 /// Estimates the CPU time of a real run in milliseconds, from the simulated run of its plan.
 std::int64_t cost_of_real_run(const Plan& plan, const Outcome& outcome) {
@@ -42,11 +51,12 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
             return !real::lasting_refusals(alone, "", Clock::kVirtual).empty();
         });
     }
-    // Kafka's first batch of metadata is larger than the model's, and must fit into one segment.
-    const auto segment = plan.cluster.settings.find("internal.metadata.log.segment.bytes");
-    if (plan.on && segment != plan.cluster.settings.end() &&
-        sim::parse_number<std::int64_t>(segment->second) < 4096)
-        segment->second = "4096";
+    for (const auto& [key, least] : kLeastOnRealNodes) {
+        const auto found = plan.cluster.settings.find(key);
+        if (plan.on && plan.scenario == kSwarmPath && found != plan.cluster.settings.end() &&
+            sim::parse_number<std::int64_t>(found->second) < least)
+            found->second = std::to_string(least);
+    }
     if (plan.on && !is_release_at_least(parts.nodes_version, 4, 1)) {
         const auto roll_by_time = [](TopicPlan& topic) {
             if (topic.config.erase("internal.segment.bytes") > 0)

@@ -32,14 +32,18 @@ TEST(FitToRealParts, removes_an_unsupported_fault_only_if_it_is_random) {
     EXPECT_EQ(plan.on, "kafka:4.4.0");
 }
 
-TEST(FitToRealParts, enlarges_segments_that_are_too_small_for_real_metadata) {
-    const std::string key = "internal.metadata.log.segment.bytes";
-    Plan plan = small_plan();
-    plan.cluster.settings[key] = "1000";
-    EXPECT_EQ(fit_to({.clients = "java:4.4.0", .clients_version = "4.4.0"}, plan), "");
-    EXPECT_EQ(plan.cluster.settings[key], "1000");
-    EXPECT_EQ(fit_to(nodes_of_release("4.4.0"), plan), "");
-    EXPECT_EQ(plan.cluster.settings[key], "4096");
+TEST(FitToRealParts, enlarges_small_files_only_in_the_swarm_and_only_for_real_nodes) {
+    for (const auto& [key, least] : {std::pair("internal.metadata.log.segment.bytes", "4096"),
+                                     std::pair("log.index.size.max.bytes", "1048576")}) {
+        Plan plan = small_plan();
+        plan.cluster.settings[key] = "1000";
+        EXPECT_EQ(fit_to(nodes_of_release("4.4.0"), plan), "");
+        plan.scenario = "swarm";
+        EXPECT_EQ(fit_to({.clients = "java:4.4.0", .clients_version = "4.4.0"}, plan), "");
+        EXPECT_EQ(plan.cluster.settings[key], "1000");
+        EXPECT_EQ(fit_to(nodes_of_release("4.4.0"), plan), "");
+        EXPECT_EQ(plan.cluster.settings[key], least);
+    }
 }
 
 TEST(FitToRealParts, follows_the_release) {

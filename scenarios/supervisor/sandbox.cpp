@@ -69,6 +69,7 @@ struct Launch {
     std::vector<char*> arguments;
     std::vector<char*> environment;
     const char* working_folder;
+    std::string last_process_id;
     int output;
     int parent;  // The child's end of a socket pair.
 
@@ -129,6 +130,9 @@ void isolate(Launch& launch) {
                      write_setting("/proc/self/gid_map", launch.group_map),
                  "become root of a user namespace", kAllowNamespaces);
     mount_folders(launch);
+    launch.check(launch.last_process_id == "1" ||
+                     write_setting("/proc/sys/kernel/ns_last_pid", launch.last_process_id),
+                 "choose the process id with the sysctl kernel.ns_last_pid");
     ifreq loopback{};
     std::strcpy(loopback.ifr_name, "lo");
     loopback.ifr_flags = IFF_UP;
@@ -217,6 +221,7 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
                   .arguments = arguments_of(sandbox.command),
                   .environment = arguments_of(sandbox.environment),
                   .working_folder = sandbox.working_folder.c_str(),
+                  .last_process_id = std::to_string(1 + sandbox.skipped_process_ids),
                   .output = output.get(),
                   .parent = childs_end.get()};
     for (const auto& [name, path] : sandbox.mounts) {

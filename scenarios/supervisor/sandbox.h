@@ -32,6 +32,8 @@ struct Sandbox {
     std::string working_folder = "/";  // As the program sees it.
     /// The file to which standard output and standard error are appended.
     std::filesystem::path output = "/dev/null";
+    /// The number of process ids that are skipped. The program's id is this number plus 2.
+    int skipped_process_ids = 0;
 };
 
 /// Starts the first process of the sandbox, and returns its id. The process is stopped, and this

@@ -20,6 +20,10 @@ namespace {
 
 /// The start of a JVM with Kafka's clients needs fewer calls than this.
 constexpr std::int64_t kFreeCallsOfCommand = 20'000;
+/// Each start of a copy gets its own range of process ids, because applications derive unique names
+/// from these ids. The ranges repeat before they reach 32,768, which is the default pid_max.
+constexpr int kProcessIdsOfStart = 100;
+constexpr int kRangesOfProcessIds = 300;
 
 /// The command does not inherit the variables that start with these texts. They differ between
 /// sessions or shells, and even the length of a variable changes the addresses in a program.
@@ -85,6 +89,7 @@ struct VirtualTimeRunner::Machine {
     EventLoop loop{simulation, Clock::kVirtual};
     supervisor::Supervisor tracer;
     std::map<std::uint8_t, Copy> copies;
+    int starts = 0;
 };
 
 VirtualTimeRunner::VirtualTimeRunner(CommandSetup setup, const PrivateFolder& sockets,
@@ -142,8 +147,10 @@ sim::Result<void, std::string> VirtualTimeRunner::start(std::uint8_t copy) {
                                       .output = log_};
     Machine::Copy& started = machine_->copies[copy];
     started.result.reset();
-    const auto body = [&started, &tracer = machine_->tracer, sandbox](sim::Fiber& fiber) {
-        supervisor::Program program(tracer, sandbox);
+    const auto body = [&started, &machine = *machine_, sandbox](sim::Fiber& fiber) {
+        supervisor::Sandbox own = sandbox;
+        own.skipped_process_ids = machine.starts++ % kRangesOfProcessIds * kProcessIdsOfStart;
+        supervisor::Program program(machine.tracer, std::move(own));
         started.program = &program;
         const sim::ScopeExit at_end([&] { started.program = nullptr; });
         started.result = program.run(fiber);

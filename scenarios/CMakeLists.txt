@@ -51,8 +51,8 @@ assize_hold_to_house_rules(assize_tools)
 target_link_libraries(
   assize_tools
   PUBLIC assize::scenarios nlohmann_json::nlohmann_json
-  PRIVATE CLI11::CLI11 OpenSSL::SSL PkgConfig::httplib rdkafka::rdkafka simdjson::simdjson
-          tomlplusplus::tomlplusplus yaml-cpp)
+  PRIVATE CLI11::CLI11 OpenSSL::SSL PkgConfig::httplib rdkafka::rdkafka re2::re2
+          simdjson::simdjson tomlplusplus::tomlplusplus yaml-cpp)
 
 assize_unit(assize_tools tools -Og NOT_FOR_RUN)
 assize_unit(assize_tools sessions -Og NOT_FOR_RUN FOLDERS tools/serve tools/confirm)

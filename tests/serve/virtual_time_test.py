@@ -6,7 +6,7 @@ import shlex
 import socket
 import unittest
 
-from serving import DEBIAN_PYTHON, EXAMPLES, assize, go_program
+from serving import DEBIAN_PYTHON, EXAMPLES, assize, go_program, property_of
 from virtual_sessions import BILLING, VirtualSessions
 
 ADVICE = "; run it in real time, without --virtual-time"
@@ -51,6 +51,27 @@ for pause in 5, 60:
     print(socket.socket().connect_ex(("127.0.0.1", 9092)))
 """ + ASYNC_CLIENT, crash)
         self.assertEqual(output.split()[:2], ["111", "0"])
+
+    def test_each_copy_and_each_restart_has_its_own_process_id(self):
+        crash = self.scenario('[app]\ncopies = 2\ntimeout = "900s"\n[[fault]]\ncrash = "app-1"\n'
+                              'when = { request = "ApiVersions" }\nfor = "1s"\n')
+        _, output = self.python(0, "import os; print(os.getpid())" + ASYNC_CLIENT, crash)
+        ids = [line for line in output.splitlines() if line.isdigit()]
+        self.assertEqual(sorted(ids), ["102", "2", "202"])
+
+    def test_a_session_and_its_replay_name_the_library_that_the_script_imports(self):
+        (self.folder / "hangs.py").write_text("""
+import os, time
+from kafka import KafkaProducer
+KafkaProducer(bootstrap_servers=os.environ["KAFKA_BOOTSTRAP_SERVERS"], client_id="shop",
+              api_version=(2, 5)).send("orders", b"book").get()
+time.sleep(999)
+""")
+        verdict, _ = self.session(1, self.scenario('[app]\ntimeout = "5s"\n'), "--virtual-time",
+                                  "--", DEBIAN_PYTHON, self.folder / "hangs.py")
+        for each in verdict, json.loads(assize("replay", verdict["folder"], "--json").stdout):
+            self.assertEqual(property_of(each, "app.progress")["responsible"]["library"],
+                             "kafka-python")
 
     def test_a_program_with_threads_can_replace_itself(self):
         _, output = self.python(0, f"""

@@ -28,6 +28,7 @@
 #include "scenarios/tools/serve/live/live_report.h"
 #include "scenarios/tools/serve/live/live_source.h"
 #include "scenarios/tools/serve/plan_with_listeners.h"
+#include "scenarios/tools/serve/recorder/library_names.h"
 #include "scenarios/tools/serve/session_frontend.h"
 #include "scenarios/tools/serve/steering/steering.h"
 
@@ -111,6 +112,7 @@ SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
                common),
       source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
               source_options()) {
+    header_.library = serve::library_imported_by(options.command);
     const bool is_loopback =
         serve::kind_of_address(options.listen) == serve::AddressKind::kLoopback;
     server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},

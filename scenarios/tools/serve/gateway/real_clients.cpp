@@ -247,8 +247,9 @@ void RealClients::judge(const checkers::RunState& run, checkers::Verdict& verdic
     evidence_->judge(run, verdict);
     rejected().add_to(verdict);
     for (checkers::PropertyVerdict& each : verdict.properties) {
-        if (each.responsible && each.responsible->party != checkers::Party::kCluster)
-            each.responsible->library = recorder_->processes().library_of(each.responsible->client);
+        if (!each.responsible || each.responsible->party == checkers::Party::kCluster) continue;
+        each.responsible->library =
+            recorder_->processes().library_of(each.responsible->client, header_.library);
     }
 }
 

@@ -62,14 +62,15 @@ struct Input {
     bool operator==(const Input&) const = default;
 };
 
-/// The date and the addresses of a session. They are recorded because the brokers' responses depend
-/// on them.
+/// The circumstances of a session. They are recorded because the brokers' responses or the verdict
+/// depend on them.
 struct SessionHeader {
     sim::Duration date_shift = sim::Duration::zero();  // See ExternalClients::date_shift().
     std::string host = "127.0.0.1";                    // The advertised host name.
     /// The ports of the brokers in the order of the plan, followed by the ports of the ZooKeeper
     /// servers.
     std::vector<std::uint16_t> ports = {};
+    std::string library = {};  // The client library that the user's command imports, if known.
     bool operator==(const SessionHeader&) const = default;
 };
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "scenarios/tools/serve/recorder/library_names.h"
+
 namespace assize::scenarios::serve {
 
 namespace {
@@ -40,19 +42,6 @@ std::string short_client_name(const std::string& name, int number) {
            name.substr(name.size() - kClientNameEndBytes);
 }
 
-/// Returns the library whose default client id is `id`, or an empty string. Some libraries put
-/// their version into that id.
-std::string library_by_id(const std::string& id) {
-    const std::string version = id.substr(id.rfind('-') + 1);
-    const bool has_version = version.find('.') != version.npos &&
-                             version.find_first_not_of("0123456789.") == version.npos;
-    for (const std::string name : {"aiokafka", "kafka-python", "kafkajs", "rdkafka", "sarama"}) {
-        if (id == name || id.starts_with(name + "-"))
-            return has_version ? name + " " + version : name;
-    }
-    return "";
-}
-
 }  // namespace
 
 void ClientProcesses::on_software(std::string_view client_id,
@@ -69,12 +58,14 @@ void ClientProcesses::on_software(std::string_view client_id,
     if (auto& all = client(client_id).libraries; all.size() < 2) all.insert(library);
 }
 
-std::string ClientProcesses::library_of(const std::string& process) const {
+std::string ClientProcesses::library_of(const std::string& process,
+                                        const std::string& imported) const {
     std::set<std::string> all;
     for (const auto& [name, each] : clients_) {
         if (!process.empty() && name != process.substr(0, process.find('.'))) continue;
         all.insert(each.libraries.begin(), each.libraries.end());
-        if (each.libraries.empty()) all.insert(library_by_id(each.id));
+        const std::string by_id = library_by_id(each.id);
+        if (each.libraries.empty()) all.insert(by_id.empty() ? imported : by_id);
     }
     return all.size() == 1 ? *all.begin() : "";
 }

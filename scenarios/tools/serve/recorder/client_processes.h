@@ -43,7 +43,8 @@ public:
     void on_software(std::string_view client_id, const model::wire::ApiVersionsRequest& request);
     /// Returns the library of the simulated process with this name, or of all clients if the name
     /// is empty. Returns an empty string if the library is unknown, or if there are several.
-    std::string library_of(const std::string& process) const;
+    /// A client whose requests do not show its library is assumed to use the library `imported`.
+    std::string library_of(const std::string& process, const std::string& imported) const;
 
     /// Returns true if no more producers may be added.
     bool is_full() const;

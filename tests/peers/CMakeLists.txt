@@ -22,6 +22,7 @@ assize_script_test(peers_client_libraries SCRIPT client_libraries.py LABEL peers
                    $<TARGET_FILE:assize> --out "${hunts}" --page "${hunts}/page"
                    -- --runs 1 --seed 1 --budget 4m --no-shrink)
 assize_script_test(peers_kafkajs SCRIPT kafkajs_test.py LABEL peers)
-set_tests_properties(peers_client_libraries peers_kafkajs
+assize_script_test(peers_python_libraries SCRIPT python_libraries_test.py LABEL peers)
+set_tests_properties(peers_client_libraries peers_kafkajs peers_python_libraries
                      PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)
 assize_script_test(client_libraries_page SCRIPT client_libraries_test.py LABEL house)

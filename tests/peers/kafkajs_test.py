@@ -7,79 +7,24 @@ Assize takes no part in these tests, and kcat reads the topics. Each test has a 
 from the failing case only in the condition that the finding names.
 """
 
-import contextlib
 import json
-import os
-import signal
-import socket
 import subprocess
-import tempfile
-import time
 import unittest
-from pathlib import Path
 
-from kafka_jars import HERE, java, need
+from kafka_jars import HERE
 from library_cache import LIBRARIES
+from two_nodes import TwoNodes, wait_until
 
 VERSION = "2.2.4"
-PROPERTIES = """\
-node.id={node}
-process.roles={roles}
-listeners=PLAINTEXT://127.0.0.1:{port}{more_listeners}
-controller.listener.names=CONTROLLER
-controller.quorum.voters=1@127.0.0.1:{controller}
-log.dirs={folder}/data-{node}
-log.cleaner.dedupe.buffer.size=2097152
-auto.create.topics.enable=false
-# A paused node keeps its partitions.
-broker.session.timeout.ms=600000
-"""
 
 
-def wait_until(condition):
-    deadline = time.monotonic() + 300
-    while not condition():
-        if time.monotonic() > deadline:
-            raise TimeoutError("the real nodes did not reach the expected state")
-        time.sleep(0.5)
-
-
-class KafkaJs(unittest.TestCase):
-    @classmethod
-    def start(cls, command: list, **options) -> subprocess.Popen:
-        process = cls.enterClassContext(subprocess.Popen(command, text=True, **options))
-        cls.addClassCleanup(process.kill)
-        return process
-
+class KafkaJs(TwoNodes):
     @classmethod
     def setUpClass(cls):
-        folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        with contextlib.ExitStack() as stack:
-            controller, *ports = [
-                stack.enter_context(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
-                for _ in range(3)]
-        cls.addresses = [f"127.0.0.1:{port}" for port in ports]
-        cls.nodes = []
-        for node, port in enumerate(ports, start=1):
-            file = folder / f"{node}.properties"
-            file.write_text(PROPERTIES.format(
-                node=node, port=port, controller=controller, folder=folder,
-                roles="broker,controller" if node == 1 else "broker",
-                more_listeners=f",CONTROLLER://127.0.0.1:{controller}" if node == 1 else ""))
-            subprocess.run(java("kafka.tools.StorageTool", "format", "-t", "A" * 21 + "Q", "-c",
-                                file), check=True)
-            cls.nodes.append(cls.start(java("kafka.Kafka", file)))
-        wait_until(lambda: all(len(cls.metadata(each).get("brokers", [])) == 2
-                               for each in cls.addresses))
+        super().setUpClass()
         *node_js, _ = LIBRARIES["kafkajs"].command(VERSION, "shop")
         cls.driver = cls.start([*node_js, HERE / "kafkajs_driver.js", cls.addresses[0]],
                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=1)
-
-    @staticmethod
-    def metadata(address: str) -> dict:
-        done = subprocess.run([need("kcat"), "-b", address, "-L", "-J"], capture_output=True,
-                              check=False)
-        return json.loads(done.stdout) if done.returncode == 0 else {}
 
     def call(self, name: str, **options) -> str:
         print(json.dumps([name, options]), file=self.driver.stdin)
@@ -87,14 +32,6 @@ class KafkaJs(unittest.TestCase):
 
     def succeed(self, name: str, **options):
         self.assertEqual(self.call(name, **options), "ok")
-
-    def wait_for_leaders(self, topic: str, leaders: list[int]):
-        def known_to(address: str) -> dict:
-            return {partition["partition"]: partition["leader"]
-                    for each in self.metadata(address).get("topics", []) if each["topic"] == topic
-                    for partition in each["partitions"]}
-        wait_until(lambda: all(known_to(each) == dict(enumerate(leaders))
-                               for each in self.addresses))
 
     def create(self, topic: str, *replicas: list[int]):
         assignment = [{"partition": at, "replicas": each} for at, each in enumerate(replicas)]
@@ -105,11 +42,6 @@ class KafkaJs(unittest.TestCase):
     def send(self, topic: str, **partition_of: int) -> str:
         return self.call("send", topic=topic, messages=[
             {"value": value, "partition": partition} for value, partition in partition_of.items()])
-
-    def read(self, topic: str) -> list[str]:
-        return sorted(subprocess.check_output(
-            [need("kcat"), "-b", self.addresses[0], "-C", "-e", "-q", "-t", topic],
-            text=True).split())
 
     def send_after_a_move(self, topic: str, **partition_of: int) -> list[str]:
         """Moves partition 1 from node 2 to node 1, sends, and returns the topic's records."""
@@ -131,11 +63,8 @@ class KafkaJs(unittest.TestCase):
         self.create(topic, [1])
         self.succeed("newProducer")
         self.assertEqual(self.send(topic, a=0), "ok")
-        os.kill(self.nodes[0].pid, signal.SIGSTOP)
-        try:
+        with self.paused(1):
             self.assertIn("KafkaJSNumberOfRetriesExceeded", self.send(topic, b=0))
-        finally:
-            os.kill(self.nodes[0].pid, signal.SIGCONT)
         wait_until(lambda: self.read(topic) == ["a", "b"])
 
     def test_the_send_after_a_failed_send_is_dropped_as_a_duplicate(self):

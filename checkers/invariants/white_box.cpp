@@ -56,7 +56,7 @@ void WhiteBox::set_config(const RunConfig& setup) {
     open_transactions_.set_config(setup, trace_);
     expiries_.set_config(setup);
     min_isr_.set_config(setup);
-    if (setup.has_real_clients) client_guards_.allow_real_clients();
+    client_guards_.set_config(setup);
     timeouts_.set_config(setup);
 }
 

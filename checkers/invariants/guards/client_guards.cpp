@@ -78,7 +78,7 @@ void ClientGuards::check_assignment(const PartitionAssigned& fact) {
 /// A client forgets its leader epochs when a topic has an error, and when it bootstraps again. A
 /// new connection may belong to a new producer in the same process, which knows no epochs yet.
 void ClientGuards::on_producer(const ProducerEvents& event) {
-    if (has_real_clients_ || !event.emitter) return;
+    if ((setup_ && setup_->has_real_clients) || !event.emitter) return;
     if (const auto* sent = event.as<MessageSent>()) {
         if (sent->error && sent->api == "Metadata" && event.about.message)
             metadata_with_errors_.insert(*event.about.message);

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/run_config.h"
 #include "checkers/invariants/guards/exchanges.h"
 #include "checkers/invariants/violation.h"
 #include "sim/network/facts.h"
@@ -26,9 +27,10 @@ public:
     ClientGuards(const Exchanges& exchanges, Violations& violations)
         : exchanges_(exchanges), violations_(violations) {}
 
-    /// Turns off the check of producers. The events of a real producer show when its batches
-    /// arrive, not when it chose their leader.
-    void allow_real_clients() { has_real_clients_ = true; }
+    /// Producers are not checked once `setup` has real clients, which are added during the run. The
+    /// events of a real producer show when its batches arrive, not when it chose their leader.
+    /// Requires: `setup` outlives this object.
+    void set_config(const RunConfig& setup) { setup_ = &setup; }
     void on_consumer(const ConsumerEvents& event);
     void on_producer(const ProducerEvents& event);
 
@@ -58,7 +60,7 @@ private:
 
     const Exchanges& exchanges_;
     Violations& violations_;
-    bool has_real_clients_ = false;
+    const RunConfig* setup_ = nullptr;
     std::map<Life, ByName<Position>> positions_;
     /// The partitions that any coordinator has stored for a group, a member and a generation.
     std::map<std::tuple<std::string, std::string, std::int32_t>, std::string> assignments_;

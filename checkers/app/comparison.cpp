@@ -329,8 +329,8 @@ private:
                                          : "the application ended";
         if (lacks_report()) {
             of_loss =
-                "the application reported nothing: for each record that it is responsible for, it "
-                "has to append `accepted ID` to the file ASSIZE_REPORT";
+                "the application reported nothing. Either it accepted no record, or it does not "
+                "append `accepted ID` to the file ASSIZE_REPORT";
         } else if (lacks_input) {
             of_loss = fmt::format("{} after {} of the feed's records, with more to come", end,
                                   sum_.records - sum_.behind);

@@ -69,6 +69,20 @@ TEST(AimedFaults, are_valid_chains_that_aim_only_at_requests_that_were_seen) {
     }
 }
 
+TEST(AimedFaults, give_an_idempotent_producer_only_the_errors_that_kafka_has_at_its_start) {
+    FaultAims aims = aims_of_pipeline();
+    aims.seen.requests = {{"InitProducerId", 1}, {"Metadata", 1}};
+    FaultSearch search(aims);
+    std::set<std::string> errors;
+    for (std::uint64_t seed = 0; seed < 200; ++seed) {
+        const Plan plan = search.with_faults(plan_with_app(seed), kPlentyOfTime);
+        const auto* message = std::get_if<fault::Message>(&plan.faults.at(0).action);
+        if (message && message->error) errors.insert(*message->error);
+    }
+    EXPECT_EQ(errors,
+              (std::set<std::string>{"COORDINATOR_LOAD_IN_PROGRESS", "UNKNOWN_SERVER_ERROR"}));
+}
+
 TEST(AimedFaults, have_all_kinds_and_last_beyond_the_stated_timeouts) {
     FaultSearch search(aims_of_pipeline());
     std::set<std::string> kinds;

@@ -153,6 +153,11 @@ std::size_t drawn_by_weight(const std::vector<std::uint64_t>& weights, sim::Rand
 bool can_get_error(std::string_view error, const AimedApi& api,
                    const checkers::ClientsSummary& seen) {
     if (!fault::find_api_errors(api.name)->find(error)) return false;
+    // Without a transactional id, this request needs no coordinator, but only a block of ids.
+    if (api.name == "InitProducerId" && seen.transactions.empty())
+        return error == "COORDINATOR_LOAD_IN_PROGRESS" || error == kFatalError;
+    // The fault would report a topic without partitions. Kafka sets this error only on partitions.
+    if (error == "LEADER_NOT_AVAILABLE") return api.name != "Metadata";
     // Older clients receive this error only from the transaction coordinator.
     if (error == "CONCURRENT_TRANSACTIONS")
         return api.broker == AimedBroker::kOfTransaction && !seen.transactions.empty();

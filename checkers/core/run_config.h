@@ -57,6 +57,8 @@ struct ProducerSetup {
     /// True for a real client. Only acks, idempotence and the transactional id are known for a real
     /// client, because its requests do not show the other settings.
     bool is_real = false;
+    /// The longest time by which the application sets a record's timestamp into the past.
+    sim::Duration backdating = sim::Duration::zero();
 
     bool operator==(const ProducerSetup&) const = default;
 };

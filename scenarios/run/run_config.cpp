@@ -92,6 +92,16 @@ Config config_or_default(const model::config::Settings& settings) {
     return model::config::parse<Config>(settings).value_or(Config());
 }
 
+sim::Duration backdating_of(const ProducerPlan& producer) {
+    using namespace sim::literals;
+    sim::Duration most = 0_s;
+    for (const RecordTimestamp& each : producer.timestamps) {
+        const bool is_absolute = each.origin == RecordTimestamp::Origin::kUnixEpoch;
+        most = std::max(most, (is_absolute ? sim::kWallEpoch.since_origin() : 0_s) - each.distance);
+    }
+    return most;
+}
+
 checkers::ProducerSetup producer_setup(const std::string& name,
                                        const model::config::Settings& settings) {
     const auto config = config_or_default<model::config::ProducerConfig>(settings);
@@ -391,6 +401,7 @@ checkers::RunConfig run_config(const Plan& plan) {
     setup.limits = plan.limits;
     for (const ProducerPlan& producer : plan.producers) {
         setup.producers.push_back(producer_setup(producer.name, settings_of(producer)));
+        setup.producers.back().backdating = backdating_of(producer);
         std::int32_t& largest = setup.producers.back().largest_value;
         if (producer.rule) largest = producer.rule->value_bytes;
         for (const SendPlan& send : producer.sends) {

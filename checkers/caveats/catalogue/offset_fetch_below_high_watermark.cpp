@@ -16,7 +16,7 @@ void observe_offset_fetch_below_high_watermark(Observation& seen) {
         const auto is_newer = [&](const state::CommitRequest& each) {
             return each.ok() && fetch.elected < each.began && each.ended < fetch.event;
         };
-        if (std::ranges::any_of(commits.requests, is_newer)) continue;
+        if (!fetch.elected || std::ranges::any_of(commits.requests, is_newer)) continue;
         seen.add({Anomaly::kStaleOffsetFetch}, {.partition = fetch.partition, .group = fetch.group},
                  {fetch.event,
                   "without requireStable, a new coordinator used only the commits below its high "

@@ -7,26 +7,43 @@ namespace assize::checkers {
 
 namespace {
 
-/// Finds the batches that were retried after the producer had sent no new batch to the partition
-/// for producer.id.expiration.ms.
+/// Returns a cause if the log may have forgotten the producer before it accepted `send` at
+/// `location`. A log measures the idle time from the timestamp of the producer's previous batch.
+/// That timestamp is normally the time of send(), which can be long before the batch was written.
+std::optional<Cause> expiry_before(const Observation& seen, state::SendRef send,
+                                   const state::RecordLocation& location) {
+    const state::Sends& sends = seen.ledger().sends();
+    const state::SentBatch* batch = sends.batch_of(send);
+    const ProducerSetup* producer = seen.setup().producer(sends.producer_name(send.producer));
+    if (!batch || batch->producer_id < 0 || !producer) return std::nullopt;
+    sim::EventId previous = state::kNoEvent;
+    const auto look_at = [&](std::int64_t, const state::OffsetRow& row) {
+        if (row.send.producer == send.producer) previous = sends.at(row.send).invoked;
+    };
+    const std::int64_t base = location.offset - sends.at(send).index_in_batch;
+    seen.ledger().record_index().offsets(location.partition).for_each_in(0, base, look_at);
+    const OutsideView& outside = seen.trackers().outside;
+    const sim::Instant* stamped = sim::lookup(outside.send_times, previous);
+    if (!stamped) return std::nullopt;
+    const sim::Duration idle =
+        outside.attempts.at(batch->last_sent).at - *stamped + producer->backdating;
+    const NodeSetup* node = sim::find_by(seen.setup().nodes, batch->last_broker, &NodeSetup::id);
+    if (!node || !node->timeouts || idle < node->timeouts->producer_id_expiration)
+        return std::nullopt;
+    return Cause{batch->first_sent,
+                 "the timestamp of the producer's previous record in the log was older than "
+                 "producer.id.expiration.ms"};
+}
+
 void add_expiries_from_outside(Observation& seen) {
-    const auto& attempts = seen.trackers().outside.attempts;
     for (const Duplicate& each : seen.duplicates()) {
-        const state::SentBatch* own = seen.ledger().sends().batch_of(each.send);
-        if (!own || own->producer_id < 0) continue;
-        sim::EventId newest = own->first_sent;
-        for (const state::SentBatch& other : seen.ledger().sends().batches()) {
-            if (other.partition == own->partition && other.producer_id == own->producer_id &&
-                other.base_offset >= 0 && other.ended < own->last_sent)
-                newest = std::max(newest, other.first_sent);
-        }
-        const sim::Duration idle = attempts.at(own->last_sent).at - attempts.at(newest).at;
-        for (const NodeSetup& node : seen.setup().nodes) {
-            if (node.id == own->last_broker && node.timeouts &&
-                idle >= node.timeouts->producer_id_expiration)
-                seen.add(each,
-                         {own->last_sent, "the batch was retried after producer.id.expiration.ms"});
-        }
+        const auto& again = each.one.offset < each.other.offset ? each.other : each.one;
+        if (const auto cause = expiry_before(seen, each.send, again)) seen.add(each, *cause);
+    }
+    for (const Reordering& each : seen.reorderings()) {
+        auto cause = expiry_before(seen, each.later, each.later_at);
+        if (!cause) cause = expiry_before(seen, each.earlier, each.earlier_at);
+        if (cause) seen.add(each, *cause);
     }
 }
 

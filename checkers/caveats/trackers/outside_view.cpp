@@ -23,10 +23,13 @@ void OutsideView::on_event(const Events& event) {
         on_disk_fault(wiped->host, true, event.id);
     } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
         const auto log = partitions.find(run_.offsets_partition_of(fetched->group));
-        if (fetched->require_stable || log == partitions.end() || log->second.leaders.size() < 2)
-            return;
+        if (fetched->require_stable || log == partitions.end()) return;
         unstable_fetches.push_back({std::string(fetched->group), std::string(fetched->partition),
-                                    event.id, log->second.leaders.rbegin()->first});
+                                    event.id, last_coordinator_});
+        if (log->second.leaders.size() > 1)
+            unstable_fetches.back().elected = log->second.leaders.rbegin()->first;
+    } else if (event.as<model::SendInvoked>()) {
+        send_times.emplace(event.id, event.at);
     } else if (const auto* fault = event.as<model::FaultBegan>()) {
         if (fault->what.find("min.insync.replicas") == std::string::npos) return;
         for (const NodeSetup& node : run_.setup().nodes) uninformed_.insert(node.name);
@@ -65,6 +68,8 @@ void OutsideView::on_message(const Events& event, const std::string& process) {
         for (const std::string& voter : run_.voters()) {
             if (run_.processes().find(voter).host == got.peer) uninformed_.erase(process);
         }
+    } else if (got.api == "OffsetFetch" && got.side == model::MessageSide::kResponse) {
+        last_coordinator_ = got.peer;
     } else if (got.api == "OffsetCommit" && event.about.message) {
         const auto request = commits_in_flight_.extract(*event.about.message);
         if (!request) return;
@@ -87,6 +92,20 @@ void OutsideView::on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId ev
     }
 }
 
+/// Notes a new leader epoch. A new coordinator may have answered fetches before a poll showed it.
+void OutsideView::note_epoch(const std::string& name, std::int32_t leader, sim::EventId event) {
+    auto& leaders = partitions[name].leaders;
+    if (leader >= 0 && !leaders.empty() && leaders.rbegin()->second != leader) {
+        const auto host = run_.processes().find(run_.setup().node_name(leader)).host;
+        for (Fetch& each : unstable_fetches) {
+            if (each.event > leaders.rbegin()->first && each.coordinator == host &&
+                run_.offsets_partition_of(each.group) == name)
+                each.elected = event;
+        }
+    }
+    leaders.emplace(event, leader);
+}
+
 /// Notes a loss if the leader runs again after a fault, and Kafka had no better replica to elect.
 void OutsideView::note_leader(const std::string& name, Partition& partition, sim::EventId event) {
     const std::int32_t leader = partition.state.leader.value_or(-1);
@@ -107,7 +126,7 @@ void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId
     Partition& partition = partitions[name];
     const LossOracle::PartitionState before = std::exchange(partition.state, *now);
     const std::int32_t leader = fact.leader.value_or(-1);
-    if (now->leader_epoch != before.leader_epoch) partition.leaders.emplace(event, leader);
+    if (now->leader_epoch != before.leader_epoch) note_epoch(name, leader, event);
     if (partition.left_behind.contains(leader))
         losses.push_back({name, 0, 0, leader, fact.leader_epoch, event, Loss::Cause::kStaleMinIsr});
     note_leader(name, partition, event);

@@ -14,10 +14,11 @@ namespace assize::checkers {
 /// Source: docs/kafka/invariants.md#caveats-from-outside.
 class OutsideView {
 public:
-    using Events = EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
-                           sim::HostWiped, sim::ProcessStarted, model::FaultBegan,
-                           model::MessageSent, model::MessageReceived, model::ProducerBatchSent,
-                           model::ConsumerRebalanceEnded, model::CommittedOffsetFetched>;
+    using Events =
+        EventOf<model::PartitionChanged, model::ControllerActivated, sim::HostLostPower,
+                sim::HostWiped, sim::ProcessStarted, model::FaultBegan, model::MessageSent,
+                model::MessageReceived, model::ProducerBatchSent, model::ConsumerRebalanceEnded,
+                model::CommittedOffsetFetched, model::SendInvoked>;
 
     struct Attempt {
         sim::Instant at;
@@ -37,10 +38,14 @@ public:
         /// Set if the member is static, has restarted, and has rejoined without a rebalance.
         std::optional<sim::EventId> returned = std::nullopt;
     };
-    /// An offset that was fetched without requireStable, and the last election of a coordinator.
+    /// An offset that was fetched without requireStable.
     struct Fetch {
         std::string group, partition;
-        sim::EventId event, elected;
+        sim::EventId event;
+        sim::HostId coordinator;
+        /// The event that showed the coordinator's election, unless it is the group's first
+        /// coordinator. A poll can show the election after the fetch.
+        std::optional<sim::EventId> elected = std::nullopt;
     };
     struct Partition {
         /// The leader of each leader epoch, or -1, by the event that first showed the epoch.
@@ -66,8 +71,9 @@ public:
     std::map<std::string, Partition> partitions;
     /// The leaders that were allowed to lack records. The offsets of these losses are not set.
     std::vector<Loss> losses;
-    std::map<sim::EventId, Attempt> attempts;  // By the event producer_batch_sent.
-    std::map<std::string, Member> members;     // By process.
+    std::map<sim::EventId, Attempt> attempts;         // By the event producer_batch_sent.
+    std::map<std::string, Member> members;            // By process.
+    std::map<sim::EventId, sim::Instant> send_times;  // By the event send_invoked.
     std::vector<LateCommit> late_commits;
     std::vector<Fetch> unstable_fetches;
     std::map<sim::EventId, std::string> marker_senders;  // By WriteTxnMarkers request.
@@ -76,12 +82,14 @@ private:
     void on_message(const Events& event, const std::string& process);
     void on_partition(const model::PartitionChanged& fact, sim::EventId event);
     void on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event);
+    void note_epoch(const std::string& name, std::int32_t leader, sim::EventId event);
     void note_leader(const std::string& name, Partition& partition, sim::EventId event);
 
     const RunState& run_;
     std::map<sim::MessageId, LateCommit> commits_in_flight_;
     /// The sending of the newest commit that has arrived, by client and broker.
     std::map<std::pair<std::string, std::string>, sim::EventId> newest_commits_;
+    sim::HostId last_coordinator_{0};  // The sender of the last OffsetFetch response.
     sim::EventId controller_changed_{0};
     /// The brokers that have fetched no metadata since min.insync.replicas was changed.
     std::set<std::string> uninformed_;

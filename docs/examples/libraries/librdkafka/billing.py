@@ -21,7 +21,8 @@ with contextlib.closing(consumer):
         if order is None:
             continue
         if error := order.error():
-            if error.fatal():
+            # After an unknown error of OffsetFetch, the consumer would not read its partitions.
+            if error.fatal() or error.code() == KafkaError.UNKNOWN:
                 raise KafkaException(error)
             print("The consumer recovers from", error, file=sys.stderr)
             continue

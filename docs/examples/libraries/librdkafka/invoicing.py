@@ -7,7 +7,7 @@ or aborts the last transaction, and the consumer continues at the committed offs
 import os
 import sys
 
-from confluent_kafka import Consumer, KafkaException, Producer, TopicPartition
+from confluent_kafka import Consumer, KafkaError, KafkaException, Producer, TopicPartition
 
 common = {"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"], "client.id": "invoicing",
           "socket.timeout.ms": 2000, "reconnect.backoff.max.ms": 1000}
@@ -26,7 +26,8 @@ while True:
     while len(orders) < 10 and (order := consumer.poll(0.1)) is not None:
         if not (error := order.error()):
             orders.append(order)
-        elif error.fatal():
+        elif error.fatal() or error.code() == KafkaError.UNKNOWN:
+            # After an unknown error of OffsetFetch, the consumer would not read its partitions.
             raise KafkaException(error)
         else:
             print("The consumer recovers from", error, file=sys.stderr)

@@ -174,28 +174,49 @@ const Withheld kWithheld[]{
      [](checkers::RunConfig& setup) { setup.topics.front().min_insync_replicas = 2; }},
 };
 
+checkers::Verdict verdict_without(const Withheld& withheld) {
+    const Plan plan = plan_of_caveat(withheld.caveat);
+    checkers::RunConfig setup = run_config_without_nodes(plan);
+    if (withheld.change) withheld.change(setup);
+    CheckersWithoutEvidence* own = nullptr;
+    checkers::Verdict verdict;
+    RunOptions options{.sees_nodes = false};
+    options.observers.push_back([&](sim::Trace& trace) {
+        auto made = std::make_unique<CheckersWithoutEvidence>(setup, trace, withheld);
+        own = made.get();
+        return made;
+    });
+    options.on_verdict = [&](const checkers::Verdict&) { verdict = own->checker_set.finish({}); };
+    run(plan, options);
+    return verdict;
+}
+
 TEST(CaveatsFromOutside, are_not_recognised_if_one_condition_is_missing) {
     for (const Withheld& withheld : kWithheld) {
-        const Plan plan = plan_of_caveat(withheld.caveat);
-        checkers::RunConfig setup = run_config_without_nodes(plan);
-        if (withheld.change) withheld.change(setup);
-        CheckersWithoutEvidence* own = nullptr;
-        checkers::Verdict verdict;
-        RunOptions options{.sees_nodes = false};
-        options.observers.push_back([&](sim::Trace& trace) {
-            auto made = std::make_unique<CheckersWithoutEvidence>(setup, trace, withheld);
-            own = made.get();
-            return made;
-        });
-        options.on_verdict = [&](const checkers::Verdict&) {
-            verdict = own->checker_set.finish({});
-        };
-        run(plan, options);
+        const checkers::Verdict verdict = verdict_without(withheld);
         EXPECT_TRUE(
             std::ranges::any_of(verdict.properties, &checkers::PropertyVerdict::has_violation))
             << withheld.caveat;
         EXPECT_FALSE(names_caveat(verdict, withheld.caveat)) << withheld.caveat;
     }
+}
+
+/// Without the elections, the checkers learn of a new leader only from the next change of its ISR.
+TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_the_election_is_seen_afterwards) {
+    const Withheld elections{"offset-fetch-below-high-watermark", [](const sim::Event& event) {
+                                 return is_later_election(event) &&
+                                        event.as<model::PartitionChanged>()->leader_elected;
+                             }};
+    const checkers::Verdict verdict = verdict_without(elections);
+    const checkers::CaveatInfo* cause = verdict.find("group.offsets-survive")->caveat;
+    EXPECT_EQ(cause, checkers::find_caveat(elections.caveat));
+}
+
+TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {
+    Plan plan = plan_of_caveat("producer-id-expired");
+    plan.cluster.settings["producer.id.expiration.ms"] = "60000";
+    plan.producers.front().timestamps = {{.distance = sim::Duration::seconds(-7200)}};
+    EXPECT_TRUE(names_caveat(run(plan, {.sees_nodes = false}).verdict, "producer-id-expired"));
 }
 
 /// The broker restarts as in the scenario of the caveat, but it accepts the retries as new batches.

@@ -325,6 +325,23 @@ TEST_F(GuardsTest, a_member_takes_only_the_partitions_of_its_generation) {
     EXPECT_EQ(broken(), "stale_assignment_ignored");
 }
 
+TEST_F(GuardsTest, a_real_producer_that_is_added_during_the_run_may_return_to_an_old_leader) {
+    RunConfig setup;
+    told.box().set_config(setup);
+    setup.has_real_clients = true;
+    elect(2, 0);
+    elect(3, 1);
+    call("Metadata");
+    send_batch(3);
+    send_batch(2);
+    EXPECT_EQ(broken(), "");
+    setup.has_real_clients = false;
+    call("Metadata");
+    send_batch(3);
+    send_batch(2);
+    EXPECT_EQ(broken(), "producer_keeps_newer_leader");
+}
+
 TEST_F(GuardsTest, a_producer_returns_to_an_old_leader_only_after_it_has_lost_its_metadata) {
     elect(2, 0);
     elect(3, 1);

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "model/facts/trial.h"
+#include "model/facts.h"
 
 namespace assize::scenarios {
 namespace {
@@ -21,8 +21,10 @@ public:
     void on_event(const sim::Event& event) override {
         const auto* phase = event.as<model::PhaseBegan>();
         if (phase && phase->phase == model::Phase::kFaults) is_warm_ = true;
-        kind_ = event.kind.name;
-        if (is_warm_ && sim::contains(kEventsWithClientErrors, kind_))
+        const auto* sent = event.as<model::MessageSent>();
+        const bool is_commit = sent && sent->api == "OffsetCommit";
+        kind_ = is_commit ? std::string_view("OffsetCommit") : event.kind.name;
+        if (is_warm_ && (is_commit || sim::contains(kEventsWithClientErrors, kind_)))
             event.kind.read_fields(event.fact, *this);
     }
 

@@ -19,12 +19,14 @@ namespace assize::scenarios {
 inline constexpr const char* kDifferenceProperty = "difference";
 
 /// The kinds of events whose field `error` is an error that a client has received.
+/// The errors of commits are taken from the OffsetCommit responses instead. The Java consumer has
+/// an event for each request of a commit, whereas the model has one event for all of them.
 inline constexpr std::string_view kEventsWithClientErrors[] = {
-    "call_failed",           "offset_commit_ended", "operator_answered", "producer_batch_retried",
-    "producer_batch_failed", "producer_failed",     "transaction_ended"};
+    "call_failed",           "operator_answered", "producer_batch_retried",
+    "producer_batch_failed", "producer_failed",   "transaction_ended"};
 
 /// The names of the guarantees that a run has violated, and the errors that its clients got after
-/// the warm-up. An error has the form "NOT_COORDINATOR in offset_commit_ended".
+/// the warm-up. An error has the form "REQUEST_TIMED_OUT in producer_batch_retried".
 using Symptoms = std::set<std::string>;
 
 /// Like run(), but also adds the symptoms of the run to `symptoms`.

@@ -13,6 +13,7 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/check.h"
+#include "scenarios/batch/differences.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
@@ -217,6 +218,18 @@ TEST(CaveatsFromOutside, measure_the_expiry_of_a_producer_from_its_timestamps) {
     plan.cluster.settings["producer.id.expiration.ms"] = "60000";
     plan.producers.front().timestamps = {{.distance = sim::Duration::seconds(-7200)}};
     EXPECT_TRUE(names_caveat(run(plan, {.sees_nodes = false}).verdict, "producer-id-expired"));
+}
+
+TEST(RunForSymptoms, records_the_error_of_a_commit_that_succeeds_after_a_retry) {
+    Plan plan = plan_of_caveat("offset-fetch-below-high-watermark");
+    fault::Message rejected{.api = "OffsetCommit", .fate = fault::Message::Fate::kError};
+    rejected.count = 1;
+    rejected.error = "NOT_COORDINATOR";
+    plan.faults.resize(1);
+    plan.faults.front().action = rejected;
+    Symptoms symptoms;
+    run_for_symptoms(plan, {.sees_nodes = false}, symptoms);
+    EXPECT_EQ(symptoms, Symptoms{"NOT_COORDINATOR in OffsetCommit"});
 }
 
 /// The broker restarts as in the scenario of the caveat, but it accepts the retries as new batches.

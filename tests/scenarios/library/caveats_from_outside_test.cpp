@@ -225,7 +225,7 @@ TEST(RunForSymptoms, records_the_error_of_a_commit_that_succeeds_after_a_retry) 
     fault::Message rejected{.api = "OffsetCommit", .fate = fault::Message::Fate::kError};
     rejected.count = 1;
     rejected.error = "NOT_COORDINATOR";
-    plan.faults.resize(1);
+    plan.faults = {plan.faults.front()};
     plan.faults.front().action = rejected;
     Symptoms symptoms;
     run_for_symptoms(plan, {.sees_nodes = false}, symptoms);

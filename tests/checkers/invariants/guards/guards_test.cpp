@@ -328,9 +328,9 @@ TEST_F(GuardsTest, a_member_takes_only_the_partitions_of_its_generation) {
 TEST_F(GuardsTest, a_real_producer_that_is_added_during_the_run_may_return_to_an_old_leader) {
     RunConfig setup;
     told.box().set_config(setup);
-    setup.has_real_clients = true;
     elect(2, 0);
     elect(3, 1);
+    setup.has_real_clients = true;
     call("Metadata");
     send_batch(3);
     send_batch(2);

@@ -76,8 +76,10 @@ TEST(AimedFaults, give_an_idempotent_producer_only_the_errors_that_kafka_has_at_
     std::set<std::string> errors;
     for (std::uint64_t seed = 0; seed < 200; ++seed) {
         const Plan plan = search.with_faults(plan_with_app(seed), kPlentyOfTime);
-        const auto* message = std::get_if<fault::Message>(&plan.faults.at(0).action);
-        if (message && message->error) errors.insert(*message->error);
+        for (const FaultPlan& each : plan.faults) {
+            const auto* message = std::get_if<fault::Message>(&each.action);
+            if (message && message->error) errors.insert(*message->error);
+        }
     }
     EXPECT_EQ(errors,
               (std::set<std::string>{"COORDINATOR_LOAD_IN_PROGRESS", "UNKNOWN_SERVER_ERROR"}));

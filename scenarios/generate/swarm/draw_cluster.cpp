@@ -21,6 +21,8 @@ void draw_nodes(const Features& features, Draws& draws, ClusterScenario& cluster
         cluster.roles = Layout::kCombined;
     } else {
         cluster.controllers = draws.one_of({1, 1, 1, 1, 3, 3, 3, 5});
+        // The only voter cannot leave the quorum.
+        if (features.quorum_changes && cluster.controllers == 1) cluster.controllers = 3;
     }
     if (draws.percent(15)) {
         cluster.racks = {"a", "b"};

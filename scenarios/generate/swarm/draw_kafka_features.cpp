@@ -33,9 +33,8 @@ void add_share_group(Episode& episode, Draws& draws) {
 void change_quorum(Episode& episode, Draws& draws) {
     const std::vector<std::string> voters = format::names_of_voters(episode.scenario());
     episode.scenario().kafka.voters = static_cast<std::int32_t>(voters.size());
-    if (voters.size() == 1) return;
     const std::string node = draws.in_any_order(voters).front();
-    if (voters.size() > 2 && draws.percent(40)) episode.add(fault::Wipe{node}, 500_ms);
+    if (draws.percent(40)) episode.add(fault::Wipe{node}, 500_ms);
     episode.add(fault::ChangeQuorum{node, node});
 }
 
@@ -51,7 +50,6 @@ void add_tiered_storage(Episode& episode, Draws& draws) {
     using enum fault::RemoteStore::Effect;
     Scenario& scenario = episode.scenario();
     model::config::Settings& topic = scenario.topics.front().config;
-    if (sim::value_or(topic, "cleanup.policy", std::string("delete")) != "delete") return;
     scenario.kafka.tiered_storage = true;
     scenario.cluster.config.insert({{"remote.log.manager.task.interval.ms", "500"},
                                     {"log.initial.task.delay.ms", "500"},
@@ -81,7 +79,7 @@ void draw_kafka_features(const Features& features, Draws draws, Scenario& scenar
                                        std::pair(features.upgrade, &upgrade_nodes),
                                        std::pair(features.tiered_storage, &add_tiered_storage),
                                        std::pair(features.migration, &migrate_to_kraft)}) {
-        if (!is_used || features.has_zookeeper() != (add == &migrate_to_kraft)) continue;
+        if (!is_used) continue;
         Episode episode(scenario, draws.duration(0_s, scenario.phases.faults / 3));
         add(episode, draws);
     }

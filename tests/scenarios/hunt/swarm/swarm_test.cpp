@@ -14,6 +14,7 @@
 #include <map>
 #include <set>
 #include <string>
+#include <tuple>
 #include <vector>
 
 #include "scenarios/batch/attempt.h"
@@ -104,6 +105,25 @@ FeatureChances always(std::initializer_list<std::string> names) {
     FeatureChances chances;
     for (const std::string& name : names) chances.emplace(name, sim::Chance::always());
     return chances;
+}
+
+TEST(Swarm, a_plan_has_each_operation_of_real_kafka_that_its_title_names) {
+    for (const auto& [feature, words, action] :
+         {std::tuple("tiered_storage", "tiered storage", "\nremote_store = "),
+          std::tuple("quorum_changes", "changes of the quorum", "\nchange_quorum = "),
+          std::tuple("share_groups", "a share group", "[[share_consumer]]"),
+          std::tuple("upgrade", "an upgrade", "\nset_feature = "),
+          std::tuple("migration", "a migration", "\nmigrate = ")}) {
+        int named = 0;
+        for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+            const Plan plan = draw_plan(seed, {.features = always({feature, "compaction"})});
+            const bool is_named = plan.title.find(words) != std::string::npos;
+            EXPECT_EQ(to_toml(plan).find(action) != std::string::npos, is_named)
+                << feature << ", seed " << seed;
+            named += is_named;
+        }
+        EXPECT_GT(named, 0) << feature;
+    }
 }
 
 TEST(Swarm, draws_the_same_clients_with_and_without_a_topic_that_is_created_again) {

@@ -23,6 +23,8 @@ struct ContainerImage {
     std::string logs;    // The image's default for log.dirs, or ZooKeeper's data folders.
     bool has_sample_settings = false;
     std::string_view topics_variable = {};  // The variable that lists the topics to create.
+    /// True if the Dockerfile declares the folders in `logs` as a VOLUME.
+    bool declares_volumes = logs == volume;
 };
 
 // The last entry matches all other images.
@@ -41,7 +43,8 @@ const ContainerImage kKafkaImages[] = {
     {":", "", "", ""},
 };
 const ContainerImage kZooKeeperImages[] = {
-    {"/cp-zookeeper:", "ZOOKEEPER_", "", "/var/lib/zookeeper/data,/var/lib/zookeeper/log"},
+    {"/cp-zookeeper:", "ZOOKEEPER_", "", "/var/lib/zookeeper/data,/var/lib/zookeeper/log", false,
+     "", true},
     {"bitnami", "ZOO_", "", "/bitnami/zookeeper"},
     {"wurstmeister/", "", "", "/opt/zookeeper-3.4.13/data"},
     {"debezium/", "", "", "/zookeeper/data,/zookeeper/txns"},
@@ -158,11 +161,24 @@ ErasedBy note_lost_folder(const Container& container, const std::string& folder,
     return eraser;
 }
 
-void read_broker_storage(Container container, const ContainerImage& image, Configuration& node,
-                         Reading& reading) {
-    // An image whose default log folder is its volume folder declares this folder as a VOLUME.
-    const Container as_written = container;
-    if (image.logs == image.volume) container.mounts.emplace(image.volume, container.mounts.at(""));
+/// Adds the anonymous volumes of the image, which last only as long as the container.
+Container with_volumes_of(const ContainerImage& image, Container container) {
+    if (!image.declares_volumes) return container;
+    for (const std::string& folder : parts_of(image.logs, ','))
+        container.mounts.emplace(folder, container.mounts.at(""));
+    return container;
+}
+
+void note_hidden_volume(const Container& container, const std::string& folder, Reading& reading) {
+    reading.assume(
+        Note::Weight::kLoss,
+        "The image's VOLUME at " + folder + " hides the volume that is mounted on a parent folder.",
+        container.path, container.line);
+}
+
+void read_broker_storage(const Container& as_written, const ContainerImage& image,
+                         Configuration& node, Reading& reading) {
+    const Container container = with_volumes_of(image, as_written);
     std::string logs = node["log.dirs"].empty() ? node["log.dir"] : node["log.dirs"];
     if (logs.empty()) logs = image.logs;
     // If the log path contains $HOSTNAME and the container has no fixed hostname, each new
@@ -176,11 +192,8 @@ void read_broker_storage(Container container, const ContainerImage& image, Confi
             if (!eraser_of(folder, container) && !is_renamed) continue;
             node.erased_by = std::max(node.erased_by, note_lost_folder(container, folder, reading));
             node.has_volume = false;
-            if (eraser_of(folder, as_written) != eraser_of(folder, container)) {
-                const auto text = "The image's VOLUME at " + image.volume +
-                                  " hides the volume that is mounted on a parent folder.";
-                reading.assume(Note::Weight::kLoss, text, container.path, container.line);
-            }
+            if (eraser_of(folder, as_written) != eraser_of(folder, container))
+                note_hidden_volume(container, image.volume, reading);
             if (is_manual || ((folder + "/").starts_with(image.volume + "/") && !is_renamed))
                 continue;
             // Adding a volume is not enough, so the fix also moves the log folder to
@@ -508,9 +521,10 @@ Configuration read_kafka_container(Container container, Configuration node, Read
     return node;
 }
 
-void read_zookeeper_container(const Container& container, std::int32_t count, Reading& reading) {
+void read_zookeeper_container(const Container& as_written, std::int32_t count, Reading& reading) {
     reading.deployment.zookeepers = std::min(reading.deployment.zookeepers + count, 1000);
-    const ContainerImage& image = image_among(kZooKeeperImages, container.image);
+    const ContainerImage& image = image_among(kZooKeeperImages, as_written.image);
+    const Container container = with_volumes_of(image, as_written);
     for (const auto& [name, each] : container.environment)
         read_zookeeper_variable(each.setting, image, reading);
     for (const ShellWord& word : container.command)
@@ -533,6 +547,8 @@ void read_zookeeper_container(const Container& container, std::int32_t count, Re
         ErasedBy& worst = reading.deployment.zookeepers_erased_by;
         worst = std::max(worst, note_lost_folder(container, folder, reading));
         reading.deployment.zookeepers_have_volumes = false;
+        if (eraser_of(folder, as_written) != eraser_of(folder, container))
+            note_hidden_volume(container, folder, reading);
         for (const Place& place : container.places_of_volume(folder)) {
             section.places.emplace(Change::kVolumes, place);
         }

@@ -126,6 +126,8 @@ TEST(ReadContainers, the_parts_that_have_no_effect_are_named) {
          "not simulated: ZK_INIT_LIMIT, ZOO_PORT, ZOO_TICK_TIME."},
         {sets("_LISTENERS", "_LISTENER"), "did you mean advertised.listeners?"},
         {sets("/var/lib/kafka/data/", "/var/lib/kafka"), "VOLUME at /var/lib/kafka/data hides"},
+        {zookeeper_with("a/cp-zookeeper, volumes: ['./zk:/var/lib/zookeeper']", ""),
+         "VOLUME at /var/lib/zookeeper/log hides"},
         {sets("volumes:", "initContainers: [{name: wait, image: a}]\n      volumes:"),
          "Init containers are not simulated: log/wait."},
     };

@@ -1,25 +1,23 @@
 # Tests your application against a simulated Kafka cluster in GitHub Actions. Copy this file to
-# .github/workflows/kafka-application.yml in your repository. It needs the action in
-# install-assize.yml. The guide is docs/ci/README.md in Assize.
+# .github/workflows/kafka-application.yml in your repository, and replace OWNER.
+# The guide is docs/ci/README.md in Assize.
 name: kafka-application
 
 on:
   pull_request:
   push:
-    branches: [main] # A run on the default branch fills the cache for all pull requests.
+    branches: [main]
 
 jobs:
   application:
     runs-on: ubuntu-latest
-    container: debian:12
     timeout-minutes: 120
     steps:
-      - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
-      - uses: ./.github/actions/install-assize
+      - uses: OWNER/assize@v1.0.0
       # Replace this step, and the command after "--" below, with those for your application.
       - name: Install what the application needs
-        run: apt-get install --yes python3-confluent-kafka
+        run: sudo apt-get update && sudo apt-get install --yes python3-confluent-kafka
       - name: Run the application with the faults of its scenario
         run: >
           assize serve kafka/application.toml --port 0 --summary "$GITHUB_STEP_SUMMARY"

@@ -1,11 +1,11 @@
 # Runs your scenarios in GitHub Actions. Copy this file to .github/workflows/kafka-scenarios.yml in
-# your repository. It needs the action in install-assize.yml. The guide is docs/ci/README.md in Assize.
+# your repository, and replace OWNER. The guide is docs/ci/README.md in Assize.
 name: kafka-scenarios
 
 on:
   pull_request:
   push:
-    branches: [main] # A run on the default branch fills the cache for all pull requests.
+    branches: [main]
   schedule:
     - cron: "17 2 * * *" # Every night.
   workflow_dispatch:
@@ -15,12 +15,10 @@ jobs:
   scenarios:
     if: github.event_name == 'pull_request' || github.event_name == 'push'
     runs-on: ubuntu-latest
-    container: debian:12
     timeout-minutes: 120
     steps:
-      - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
-      - uses: ./.github/actions/install-assize
+      - uses: OWNER/assize@v1.0.0
       - name: Run each scenario
         run: |
           status=0
@@ -43,16 +41,14 @@ jobs:
   night:
     if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
     runs-on: ubuntu-latest
-    container: debian:12
     timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
         part: [1, 2, 3, 4]
     steps:
-      - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
-      - uses: ./.github/actions/install-assize
+      - uses: OWNER/assize@v1.0.0
       - run: >
           assize hunt kafka/scenarios/*.toml --seed ${{ github.run_id }} --budget 1h
           --shard ${{ matrix.part }}/4 --corpus kafka/corpus --new-to out/hunt/corpus --out out/hunt
@@ -67,12 +63,10 @@ jobs:
     if: ${{ !cancelled() && needs.night.result != 'skipped' }}
     needs: night
     runs-on: ubuntu-latest
-    container: debian:12
     timeout-minutes: 120
     steps:
-      - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@v4
-      - uses: ./.github/actions/install-assize
+      - uses: OWNER/assize@v1.0.0
       - uses: actions/download-artifact@v4
         with:
           path: parts

@@ -40,8 +40,11 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
 
   add_test(NAME packages_work_in_minimal_roots COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/minimal_roots"
                                                        "${packages}")
-  set_tests_properties(packages_work_in_minimal_roots PROPERTIES FIXTURES_REQUIRED packages
-                       LABELS peers TIMEOUT 1800 SKIP_RETURN_CODE 77)
+  add_test(NAME packages_work_in_the_image COMMAND "${CMAKE_CURRENT_SOURCE_DIR}/image_test.py"
+                                                   "${packages}")
+  set_tests_properties(packages_work_in_minimal_roots packages_work_in_the_image PROPERTIES
+                       FIXTURES_REQUIRED packages LABELS peers TIMEOUT 1800 SKIP_RETURN_CODE 77)
+  set_tests_properties(packages_work_in_the_image PROPERTIES RUN_SERIAL ON) # It has fixed ports.
 endif()
 
 assize_script_test(readme_shows_the_package SCRIPT readme_test.py LABEL house)

@@ -92,6 +92,57 @@ class Wheel(unittest.TestCase):
         self.assertEqual([each for each in packages if not (folder / each).is_file()], [])
 
 
+class Action(unittest.TestCase):
+    """Runs the two steps of action.yml with the variables that GitHub sets."""
+
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(dir=WORK)))
+        self.environment = {"PATH": f"{self.folder}:/usr/bin:/bin", "RUNNER_TEMP": self.folder}
+        for name in "GITHUB_PATH", "GITHUB_OUTPUT", "GITHUB_STEP_SUMMARY":
+            self.environment[name] = self.folder / name
+        # This replaces GitHub's client, for a repository with one release.
+        (self.folder / "gh").write_text(
+            f'#!/bin/sh\n[ "$3 $5" = "v1.0.0 owner/assize" ] && cp "{WHEEL}" "$9"\n')
+        (self.folder / "gh").chmod(0o755)
+
+    def step(self, *command, **inputs) -> subprocess.CompletedProcess:
+        return subprocess.run(command, cwd=self.folder, env=self.environment | inputs,
+                              capture_output=True, encoding="utf-8")
+
+    def install(self, tag="", wheel="") -> subprocess.CompletedProcess:
+        return self.step(ROOT / ".github/action/install", ASSIZE_REPOSITORY="owner/assize",
+                         ASSIZE_TAG=tag, ASSIZE_WHEEL=wheel)
+
+    def exit_code_of(self, command: str, arguments: str) -> int:
+        code = self.step(PYTHON, ROOT / ".github/action/run.py", ASSIZE_COMMAND=command,
+                         ASSIZE_ARGUMENTS=arguments,
+                         PATH=(self.folder / "GITHUB_PATH").read_text().strip()).returncode
+        self.assertTrue((self.folder / "GITHUB_OUTPUT").read_text().endswith(f"code={code}\n"))
+        return code
+
+    def test_it_hunts_with_the_wheel_of_its_release(self):
+        self.assertEqual(self.install(tag="v1.0.0").returncode, 0)
+        shutil.copy(next(ROOT.glob("scenarios/library/*/leader_crash.toml")), self.folder)
+        self.assertEqual(self.exit_code_of("hunt", "*.toml --seed 1\n--runs 2"), 0)
+        self.assertIn("# PASSED", (self.folder / "GITHUB_STEP_SUMMARY").read_text())
+        self.assertEqual(self.exit_code_of("serve", ""), 64)
+        self.assertEqual(self.exit_code_of("hunt", "'open"), 64)
+        self.assertNotEqual(self.exit_code_of("hunt", "$(>executed)"), 0)
+        self.assertFalse((self.folder / "executed").exists())
+
+    def test_it_fails_if_an_audit_with_the_given_wheel_finds_a_loss(self):
+        self.assertEqual(self.install(wheel=WHEEL).returncode, 0)
+        for name in "server", "producer":
+            shutil.copy(ROOT / f"docs/examples/{name}.properties", self.folder)
+        self.assertEqual(self.exit_code_of("audit", "*.properties --runs 2 --fail-on lost"), 1)
+
+    def test_it_says_what_to_do_if_its_revision_has_no_release(self):
+        for tag in "main", "":
+            done = self.install(tag=tag)
+            self.assertEqual(done.returncode, 1)
+            self.assertIn("set its input 'wheel'", done.stdout)
+
+
 class Deb(unittest.TestCase):
     def completed(self, line: str) -> list[str]:
         script = ('. deb/usr/share/bash-completion/completions/assize; COMP_WORDS=(assize "$@"); '

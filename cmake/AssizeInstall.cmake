@@ -14,7 +14,7 @@ configure_package_config_file(
   INSTALL_DESTINATION "${assize_package_dir}"
   PATH_VARS CMAKE_INSTALL_BINDIR)
 
-# Before 1.0 a minor version may be incompatible.
+# The C++ interface can change in a minor version (CHANGELOG.md).
 write_basic_package_version_file(
   "${PROJECT_BINARY_DIR}/assizeConfigVersion.cmake"
   COMPATIBILITY SameMinorVersion)

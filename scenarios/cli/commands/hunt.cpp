@@ -28,7 +28,7 @@ void add_hunt(Command& command) {
     add("--seed", options.seed,
         "The first seed; 'commit' derives it from the git revision (default: random)", "N");
     add("-j,--jobs", options.workers,
-        "Parallel runs (default: one per core, or five per core with COMMAND)", "N");
+        "Parallel runs (default: one per core, or up to 20 per core with COMMAND)", "N");
     add("--shard", options.shard,
         "Run one shard, such as 2/4 (default: read from the CI's environment variables)", "I/N");
     add("--out", options.out, "Write the results to this folder (default: out/hunt)", "DIR");
@@ -37,8 +37,7 @@ void add_hunt(Command& command) {
     add("--new-to", options.new_to, "Save new failures in this folder instead of the corpus",
         "DIR");
     add("--junit", options.junit, "Write the result as JUnit XML", "FILE");
-    add("--bug,--variant", options.bug, "Plant a historical Kafka bug (see assize list variants)",
-        "NAME");
+    add("--bug,--variant", options.bug, "Plant a bug in the model (see assize list bugs)", "NAME");
     add("--speed", options.speed, "With COMMAND, simulate N seconds per real second (default: 1)",
         "N");
     command.flag("--virtual-time", options.virtual_time,

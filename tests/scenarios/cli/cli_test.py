@@ -121,7 +121,7 @@ class CommandLine(unittest.TestCase):
 
     def test_help_and_version_are_answers(self):
         for arguments, words in ((["--help"], "doctor"), (["bench", "--help"], "--out"),
-                                 (["--version"], "assize 0.")):
+                                 (["--version"], "assize 1.")):
             answer = assize(*arguments)
             self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
             self.assertIn(words, answer.stdout)

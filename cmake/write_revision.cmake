@@ -16,8 +16,7 @@ file(
 #include <string_view>
 
 namespace assize::scenarios {
-extern const std::string_view kGitRevision;
-const std::string_view kGitRevision = "@revision@";
+std::string_view linked_revision = "@revision@";
 }  // namespace assize::scenarios
 ]]
   @ONLY)

@@ -135,6 +135,12 @@ class CommandLine(unittest.TestCase):
         self.assertIn("hunt", groups["Search for failures"])
         self.assertIn("\n  assize run leader_crash ", text)
 
+    def test_a_program_from_a_clone_knows_its_revision(self):
+        if subprocess.run("git describe --always", shell=True, cwd=Path(__file__).parent,
+                          capture_output=True).returncode != 0:
+            self.skipTest("the sources are not a clone")
+        self.assertRegex(assize("--version").stdout, r"\([0-9a-f]{7,}(-dirty)?\)")
+
     def test_each_help_fits_into_100_columns(self):
         for command in [[], *([name] for name in self.commands().split(", "))]:
             lines = assize(*command, "--help").stdout.splitlines()

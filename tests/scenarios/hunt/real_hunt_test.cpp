@@ -5,6 +5,7 @@
 #include "model/wire/frame.h"
 #include "model/wire/messages/end_txn.h"
 #include "model/wire/messages/offset_fetch.h"
+#include "scenarios/batch/attempt.h"
 #include "scenarios/batch/differences.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/proxy/old_versions.h"
@@ -16,6 +17,14 @@ namespace {
 
 RealParts nodes_of_release(const std::string& version) {
     return {.on = "kafka:" + version, .nodes_version = version};
+}
+
+TEST(SimulatedTwin, has_a_verdict_although_its_topic_has_tiered_storage) {
+    Plan plan = small_plan();
+    plan.kafka.tiered_storage = true;
+    plan.topics.front().config.insert(
+        {{"remote.storage.enable", "true"}, {"local.retention.bytes", "1"}});
+    EXPECT_TRUE(attempt(simulated_twin_of(plan, "4.4.0")).has_verdict());
 }
 
 TEST(FitToRealParts, removes_an_unsupported_fault_only_if_it_is_random) {

@@ -101,7 +101,7 @@ class Image(unittest.TestCase):
             finally:
                 # Docker sends SIGTERM to the program, but buildah would turn it into SIGKILL.
                 subprocess.run(["pkill", "--full", "--exact",
-                                " ".join(["assize", *KAFKA["command"]])], check=False)
+                                " ".join(["/usr/bin/assize", *KAFKA["command"]])], check=False)
                 verdict, _ = server.communicate()
         self.assertEqual(sent, "1000 of 1000 orders were acknowledged")
         self.assertIn("Fault started: crash", verdict)

@@ -16,7 +16,7 @@ jobs:
     container:
       image: debian:12
       options: --privileged # The minimal roots mount /proc and /dev.
-    timeout-minutes: 120
+    timeout-minutes: 60
     steps:
       - run: apt-get update
       - run: >

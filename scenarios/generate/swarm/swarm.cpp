@@ -52,8 +52,8 @@ RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
     return faults;
 }
 
-/// Turns off the features that exclude others, so that a plan has each feature that its title
-/// names.
+/// Turns off the features that the cluster or another feature excludes, so that a plan has each
+/// feature that its title names.
 Features without_conflicts(Features features) {
     if (features.has_zookeeper()) {
         features.share_groups = features.quorum_changes = false;

@@ -93,7 +93,10 @@ string(REGEX MATCH "v([0-9.]+)" dygraphs_license "${dygraphs_license}")
 assize_record_dependency("dygraphs" 2.1 "${CMAKE_MATCH_1}")
 
 # Optional: without it each rank of mpirun is a shard of a hunt.
-if(ASSIZE_WITH_MPI)
+# With openmpi-bin but without libopenmpi-dev, mpicxx names a missing folder, and FindMPI fails.
+execute_process(COMMAND mpicxx --showme:incdirs OUTPUT_VARIABLE mpi_folder ERROR_QUIET)
+string(REGEX MATCH "^/[^ \n]*" mpi_folder "${mpi_folder}")
+if(ASSIZE_WITH_MPI AND (NOT mpi_folder OR EXISTS "${mpi_folder}"))
   set(MPI_CXX_SKIP_MPICXX ON)
   find_package(MPI 3.0 QUIET COMPONENTS CXX)
   if(MPI_CXX_FOUND)

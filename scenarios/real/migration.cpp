@@ -36,6 +36,10 @@ void Migration::run(sim::Fiber& fiber) {
     call(Request::remove("/controller"));
     call(Request::remove("/migration"));
     view_.set_follows_kraft(false);
+    // A broker that has not yet heard from the new controller would wait five minutes for the
+    // removed KRaft controller to approve its shutdown (KafkaServer.controlledShutdown in 3.9).
+    while (!call(Request::get_data("/controller")).ok()) fiber.sleep(200_ms);
+    fiber.sleep(5_s);
     is_handed_back_ = true;
 }
 

@@ -39,7 +39,7 @@ private:
     bool has_cluster_id_ = !plan_.kafka.migration_controllers;
     bool is_copied_ = false;       // True after KRaft has copied the metadata from ZooKeeper.
     bool is_abandoned_ = false;    // True after a rollback has started to remove the controllers.
-    bool is_handed_back_ = false;  // True after the brokers may elect a controller again.
+    bool is_handed_back_ = false;  // True after the brokers have elected a controller again.
     std::set<std::string> removed_;
 };
 

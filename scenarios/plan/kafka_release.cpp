@@ -53,11 +53,7 @@ Plan simulated_twin_of(Plan plan, const std::string& version) {
     plan.share_consumers.clear();
     std::erase_if(plan.faults, needs_kafka);
     // The model has no remote store, so it would reject these topics.
-    for (TopicPlan& topic : plan.topics) topic.config.erase("remote.storage.enable");
-    for (FaultPlan& fault : plan.faults) {
-        if (auto* create = std::get_if<fault::CreateTopic>(&fault.action))
-            create->topic.config.erase("remote.storage.enable");
-    }
+    for (TopicPlan* topic : topics_of(plan)) topic->config.erase("remote.storage.enable");
     plan.on = plan.clients = std::nullopt;
     add_features_of_release(version, plan.cluster);
     return plan;

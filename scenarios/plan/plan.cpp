@@ -26,6 +26,16 @@ model::config::Settings settings_of(const ProducerPlan& producer) {
     return settings;
 }
 
+std::vector<TopicPlan*> topics_of(Plan& plan) {
+    std::vector<TopicPlan*> topics;
+    for (TopicPlan& topic : plan.topics) topics.push_back(&topic);
+    for (FaultPlan& each : plan.faults) {
+        if (auto* create = std::get_if<fault::CreateTopic>(&each.action))
+            topics.push_back(&create->topic);
+    }
+    return topics;
+}
+
 std::optional<sim::Duration> time_of_client(const std::vector<sim::Duration>& times,
                                             std::size_t client) {
     if (times.empty()) return std::nullopt;

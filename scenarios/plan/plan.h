@@ -432,6 +432,8 @@ inline bool ends_when_caught_up(const Plan& plan) {
 /// Returns true if any simulated producer or pipeline writes in transactions.
 bool has_transactions(const Plan& plan);
 
+/// Returns the topics that exist from the start, and those that faults create.
+std::vector<TopicPlan*> topics_of(Plan& plan);
 /// Returns the topics that a consumer reads at any time during the run. For a group member, these
 /// are the topics that it subscribes to.
 std::vector<std::string> subscribed_topics(const Plan& plan, const ConsumerPlan& consumer);

@@ -8,17 +8,6 @@
 namespace assize::scenarios {
 namespace {
 
-/// Returns the topics that exist from the start, and those that faults create.
-std::vector<TopicPlan*> topics_of(Plan& plan) {
-    std::vector<TopicPlan*> topics;
-    for (TopicPlan& topic : plan.topics) topics.push_back(&topic);
-    for (FaultPlan& each : plan.faults) {
-        if (auto* create = std::get_if<fault::CreateTopic>(&each.action))
-            topics.push_back(&create->topic);
-    }
-    return topics;
-}
-
 /// Returns false if the target can select a client outside a group. A fault would kill that client,
 /// although the plan says that it is shut down.
 bool can_shut_down(const Target& target, const Plan& plan) {

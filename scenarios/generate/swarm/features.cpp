@@ -83,6 +83,18 @@ Features draw_features(const FeatureChances& chances, Draws draws) {
     return features;
 }
 
+Features without_conflicts(Features features) {
+    if (features.has_zookeeper()) {
+        features.share_groups = features.quorum_changes = false;
+        features.upgrade = features.tiered_storage = false;
+    } else {
+        features.migration = false;
+    }
+    // Kafka rejects remote storage for a compacted topic (KIP-405).
+    if (features.tiered_storage) features.compaction = false;
+    return features;
+}
+
 std::string to_words(const Features& features) {
     std::vector<std::string_view> words;
     if (features.has_zookeeper()) words.emplace_back("ZooKeeper");

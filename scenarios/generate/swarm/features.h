@@ -67,6 +67,9 @@ using FeatureChances = std::map<std::string, sim::Chance, std::less<>>;
 std::vector<std::string_view> feature_names();
 /// Draws the features of one run. Each feature has its own random stream.
 Features draw_features(const FeatureChances& chances, Draws draws);
+/// Turns off the features that the cluster or another feature excludes, so that a plan has each
+/// feature that its title names.
+Features without_conflicts(Features features);
 /// Returns the enabled features as text, such as "groups, compaction".
 std::string to_words(const Features& features);
 

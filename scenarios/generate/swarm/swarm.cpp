@@ -52,20 +52,6 @@ RandomFaults added_faults(const std::vector<std::string>& kinds, Draws draws) {
     return faults;
 }
 
-/// Turns off the features that the cluster or another feature excludes, so that a plan has each
-/// feature that its title names.
-Features without_conflicts(Features features) {
-    if (features.has_zookeeper()) {
-        features.share_groups = features.quorum_changes = false;
-        features.upgrade = features.tiered_storage = false;
-    } else {
-        features.migration = false;
-    }
-    // Kafka rejects remote storage for a compacted topic (KIP-405).
-    if (features.tiered_storage) features.compaction = false;
-    return features;
-}
-
 Scenario draw_with_features(Features features, std::uint64_t seed, const SwarmSettings& settings,
                             const Draws& source) {
     features.zookeepers = draw_zookeepers(settings, source.split("zookeeper"));

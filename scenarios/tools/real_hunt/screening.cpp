@@ -58,14 +58,9 @@ std::string fit_to(const RealParts& parts, Plan& plan) {
             found->second = std::to_string(least);
     }
     if (plan.on && !is_release_at_least(parts.nodes_version, 4, 1)) {
-        const auto roll_by_time = [](TopicPlan& topic) {
-            if (topic.config.erase("internal.segment.bytes") > 0)
-                topic.config.emplace("segment.ms", "500");
-        };
-        std::ranges::for_each(plan.topics, roll_by_time);
-        for (FaultPlan& fault : plan.faults) {
-            if (auto* create = std::get_if<fault::CreateTopic>(&fault.action))
-                roll_by_time(create->topic);
+        for (TopicPlan* topic : topics_of(plan)) {
+            if (topic->config.erase("internal.segment.bytes") > 0)
+                topic->config.emplace("segment.ms", "500");
         }
     }
     // These levels are the only ones that the release has. Without them, a kept plan shows whether

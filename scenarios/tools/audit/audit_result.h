@@ -124,10 +124,13 @@ struct Row {
 };
 
 /// Returns a sort key that is smaller for a more urgent cell. More common faults come first. Among
-/// the impacts, duplicates come last, because most applications must tolerate them anyway.
+/// the impacts, duplicates come last, because most applications must tolerate them anyway. The
+/// duplicates after a consumer's crash occur with almost every configuration, so they must not hide
+/// the impact of an occasional fault.
 inline std::pair<Frequency, int> urgency_of(const Row& row, Harm harm) {
     constexpr ByHarm<int> kRankByHarm{{0, 1, 6, 5, 2, 3, 4}};
-    return {row.frequency, kRankByHarm[harm]};
+    const bool is_usual = harm == Harm::kDuplicated && row.fault == "consumer-crash";
+    return {is_usual ? Frequency::kOccasional : row.frequency, kRankByHarm[harm]};
 }
 
 /// A Kafka bug that occurred in some runs, or a violation without a known cause.

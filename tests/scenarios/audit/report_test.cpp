@@ -70,6 +70,20 @@ TEST(AuditReport, a_common_fault_comes_before_a_rare_one_whose_loss_is_still_nam
     EXPECT_SHOWN(audit_text(result), "Fix 2: Use sync=1 (now 0), for rare faults only\n");
 }
 
+TEST(AuditReport, the_usual_duplicates_of_a_consumer_hide_no_loss) {
+    AuditResult result = harmless_audit();
+    result.rows[0] = {"consumer-crash", "A crash of a consumer", 20};
+    Cell& duplicates = do_harm(result, 0, Harm::kDuplicated);
+    Cell& loss = do_harm(result, 1, Harm::kLost);
+    duplicates.remedy = loss.remedy = Cell::Remedy::kNone;
+    loss.cause = "the disk forgot them";
+    result.rows[1].frequency = Frequency::kOccasional;
+    EXPECT_SHOWN(answer_line(result), "One power loss loses acknowledged records");
+    result.rows[1].frequency = Frequency::kRare;
+    EXPECT_SHOWN(answer_line(result), "A crash of a consumer duplicates records");
+    EXPECT_SHOWN(audit_text(result), "forgot");
+}
+
 TEST(AuditReport, records_that_could_not_be_checked_do_not_look_clean) {
     AuditResult result = harmless_audit();
     result.rows[2].unchecked = 1;

@@ -142,7 +142,11 @@ void assume_release(Deployment& deployment) {
             fmt::format(". It can lose more than the simulation shows, because it does not have {}",
                         fmt::join(lacking, ", "));
     }
-    const bool matters = !lacking.empty() || is_pinned;
+    if (!deployment.has_eligible_leaders()) {
+        text +=
+            ". An upgrade to 4.1 with KRaft protects against the loss of the last in-sync replica";
+    }
+    const bool matters = !lacking.empty() || is_pinned || !deployment.has_eligible_leaders();
     add_assumption(deployment, matters ? Note::Weight::kLoss : Note::Weight::kNone, text + ".");
 }
 

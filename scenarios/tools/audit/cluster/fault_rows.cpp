@@ -29,6 +29,19 @@ TopicPlan topic_of_offsets(const Scenario& scenario) {
     return *format::find_topic(scenario, model::metadata::kOffsetsTopic);
 }
 
+/// Returns the topics that may elect a replica outside the ISR. With fewer than three replicas, the
+/// row lagging-follower-then-crash already causes such an election.
+std::vector<TopicPlan> unclean_topics(const Scenario& scenario) {
+    constexpr const char* kKey = "unclean.leader.election.enable";
+    const std::string usual =
+        value_in(scenario.cluster.config, model::config::Scope::kBroker, kKey);
+    std::vector<TopicPlan> topics = topics_with_replicas(scenario, 3);
+    std::erase_if(topics, [&](const TopicPlan& each) {
+        return sim::value_or(each.config, kKey, usual) != "true";
+    });
+    return topics;
+}
+
 std::vector<std::string> simulated_racks(const Scenario& scenario) {
     std::set<std::string> racks;
     for (const auto& [name, node] : scenario.cluster.nodes) {
@@ -227,6 +240,19 @@ void RowFaults::last_replica() {
     end_ = now_ + 4_s;
 }
 
+void RowFaults::stale_replica() {
+    // After a fix, no topic is unclean any longer, and the run must still have the same faults.
+    std::vector<TopicPlan> topics = unclean_topics(scenario_);
+    if (topics.empty()) topics = topics_with_replicas(scenario_, 3);
+    const std::vector<std::int32_t>& replicas = topics[next_of(topics.size())].assignment[0];
+    const sim::Duration behind = seconds(4, 6);
+    add(fault::ShutDown{fmt::format("broker-{}", replicas.back())}, behind + 1_s);
+    now_ = now_ + behind;
+    away_ = lengths_.session + seconds(6, 8);
+    for (std::size_t i = 0; i + 1 < replicas.size(); ++i)
+        kill(named(fmt::format("broker-{}", replicas[i])), Death::kCrash);
+}
+
 void RowFaults::lost_response() {
     fault::Message message{.api = "Produce", .side = fault::Message::Side::kResponse};
     if (next_of(2) == 0) {
@@ -267,7 +293,7 @@ void RowFaults::consumer_crash() {
 namespace {
 
 /// The part of a deployment that the input must describe. Otherwise the table omits the row.
-enum class RowPart : std::uint8_t { kAny, kContainers, kVolumes, kRoll, kRemote, kCloud, kGroup };
+enum class RowPart { kAny, kContainers, kVolumes, kRoll, kRemote, kCloud, kGroup, kUnclean };
 
 struct RowKind {
     enum class Needs : std::uint8_t { kNothing, kRacks, kTwoReplicas, kThreeReplicas };
@@ -333,6 +359,11 @@ constexpr RowKind kRowKinds[] = {
     {"lagging-follower-then-crash", Frequency::kOccasional,
      "A crash of the leader while a follower lags", &RowFaults::lagging_follower<RowDeath::kCrash>,
      "{out} crashes for {away}.", RowNeeds::kTwoReplicas},
+    {"stale-replica", Frequency::kOccasional, "A crash of the in-sync replicas",
+     &RowFaults::stale_replica,
+     "One follower is shut down for a few seconds. It returns just after the other replicas have "
+     "crashed.",
+     RowNeeds::kThreeReplicas, RowPart::kUnclean},
     {"rack-loss", Frequency::kOccasional, "One lost rack", &RowFaults::rack_loss,
      "All nodes of a rack lose power for {away}. Voters without a known rack are not affected.",
      RowNeeds::kRacks},
@@ -367,6 +398,7 @@ bool is_described(const SmallCluster& cluster, RowPart part) {
     using enum RowPart;
     const auto& containers = cluster.containers;
     if (part == kGroup) return cluster.given_clients.contains(model::config::Scope::kConsumer);
+    if (part == kUnclean) return !unclean_topics(cluster.scenario).empty();
     if (part == kCloud)
         return cluster.is_in_cloud &&
                cluster.given_clients.contains(model::config::Scope::kProducer);

@@ -86,6 +86,7 @@ public:
     void lagging_follower();
     template <Death kDeath>
     void last_replica();
+    void stale_replica();
     void lost_response();
     void consumer_crash();
     // The following faults are defined in operation_faults.cpp.

@@ -121,7 +121,10 @@ void read_compose(const std::vector<InputFile>& files, Reading& reading) {
                 client_values += "," + each.setting.value;
         }
         if (container.kind() == kOther || (starts_brokers && is_optional(service))) {
-            reading.ignored_names["Other services, and those that need a profile, are not read"]
+            reading
+                .ignored_names
+                    ["Other services, and those that need a profile, are searched only "
+                     "for new topics and clients"]
                 .insert(service.name);
         } else if (container.kind() == kZooKeeper) {
             read_zookeeper_container(container_of(service, reading), 1, reading);

@@ -332,8 +332,7 @@ void ignore_variable(const std::string& name, const std::string& path, int line,
     } else {
         // Report only the line number, because the name may be part of a secret that was wrapped
         // onto a new line.
-        reading.ignored_names["Lines of " + path + " without a setting of Kafka"].insert(
-            std::to_string(line));
+        reading.ignore_line(path, line);
     }
 }
 

@@ -124,6 +124,10 @@ FileError why_not_understood(const ParsedFile& parsed) {
         }
         ++line;
     }
+    if (file.path.ends_with(".toml")) {
+        return {file.path, first, first == 0 ? 0 : 1,
+                "the audit reads no TOML; if this is a scenario, use `assize run`"};
+    }
     if (const auto& error = parsed.syntax_error) {
         return not_understood(error->path, error->line, error->message);
     }

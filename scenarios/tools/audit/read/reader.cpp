@@ -43,8 +43,15 @@ void note_stray_line(Reading& reading, model::config::Scope scope, const Written
             "this line seems to configure replication, but Kafka would ignore it; "
             "expected a key such as default.replication.factor with a value");
     }
-    reading.ignored_names["Lines of " + setting.path + " without a setting of Kafka"].insert(
-        std::to_string(setting.line));
+    // The line may be a part of a secret, so the note names only the key that it resembles.
+    for (const std::string_view key : {"acks", "retries"}) {
+        if (scope != Scope::kProducer || !sim::most_similar(setting.key, {&key, 1}, key.size() / 2))
+            continue;
+        return reading.ignore(Note::Weight::kLoss,
+                              fmt::format("Kafka ignores an unknown key; did you mean {}?", key),
+                              setting.path, setting.line);
+    }
+    reading.ignore_line(setting.path, setting.line);
 }
 
 void note_unknown_key(Reading& reading, model::config::Scope scope, const Written& setting) {
@@ -127,6 +134,11 @@ void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_
     }
 }
 
+void Reading::ignore_line(const std::string& path, int line) {
+    ignored_names["Lines of " + path + " without a setting of Kafka"].insert(
+        fmt::format("line {}", line));
+}
+
 void Reading::ignore_overridden(const std::string& path, int line) {
     ignore(Note::Weight::kLoss,
            fmt::format("Line {} of {} has no effect, because a later line has the same key.", line,
@@ -163,8 +175,12 @@ void Reading::set(model::config::Scope scope, const Written& setting,
             config[key] = *text;
         else
             refuse(path, line,
-                   fmt::format("invalid value of {}; expected {}", key,
-                               model::config::allowed_values(*facts)));
+                   fmt::format("invalid value of {}; expected {}{}", key,
+                               model::config::allowed_values(*facts),
+                               value.find('#') == value.npos
+                                   ? ""
+                                   : ". A comment needs its own line, because Kafka reads the "
+                                     "text after # as a part of the value"));
     } else if (decides_loss(key)) {
         refuse(
             path, line,

@@ -69,6 +69,8 @@ struct Reading {
     /// a dot.
     void ignore_unread(const InputFile& file, const Yaml& map, std::string_view read,
                        const std::string& prefix = {});
+    /// Lists a line by its number, because its text may be a secret.
+    void ignore_line(const std::string& path, int line);
     /// Adds a note that a line is overridden by a later line with the same key.
     void ignore_overridden(const std::string& path, int line);
 

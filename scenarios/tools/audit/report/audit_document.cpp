@@ -191,7 +191,8 @@ private:
     void add_advice(const wording::Advice& advice) {
         document_.heading(title_of(advice));
         document_.anchor(id_of(advice));
-        const Cell& example = advice.places.front().cell();
+        // The text names the worst impact first, so the example shows that impact.
+        const Cell& example = std::ranges::min(advice.places, {}, &wording::Place::harm).cell();
         if (advice.fix) {
             document_.paragraph(
                 fmt::format("This prevents {}. {}", impacts_text(advice), evidence_of(advice)));

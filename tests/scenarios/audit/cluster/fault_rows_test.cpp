@@ -64,6 +64,22 @@ TEST(FaultRows, a_sound_cluster_loses_nothing_unless_all_brokers_lose_power) {
     }
 }
 
+TEST(FaultRows, unclean_elections_lose_records_of_three_replicas_without_any_power_loss) {
+    const auto with_unclean = [](const char* value) {
+        return brokers_with(3, {{"default.replication.factor", "3"},
+                                {"min.insync.replicas", "2"},
+                                {"log.flush.interval.messages", "1"},
+                                {"unclean.leader.election.enable", value}});
+    };
+    for (const bool is_unclean : {true, false}) {
+        const Deployment deployment = with_unclean(is_unclean ? "true" : "false");
+        EXPECT_EQ(
+            std::ranges::count(rows_of(valid_cluster_of(deployment)), "stale-replica", &Row::fault),
+            is_unclean ? 1 : 0);
+        EXPECT_EQ(row_shows(deployment, "stale-replica", kLostRecords, 3), is_unclean);
+    }
+}
+
 TEST(FaultRows, one_replica_loses_records_in_a_power_loss_but_not_in_a_crash) {
     const Deployment deployment = brokers_with(3, {{"min.insync.replicas", "2"}});
     EXPECT_TRUE(row_shows(deployment, "power-loss", kLostRecords));

@@ -46,6 +46,7 @@ TEST(SmallCluster, an_early_release_has_its_own_defaults_and_a_note_on_what_it_l
     EXPECT_EQ(cluster.scenario.producers[0].config.at("acks"), "1");
     EXPECT_THAT(cluster.assumed[0].text, HasSubstr("Kafka 2.4 is simulated as 3.9"));
     EXPECT_THAT(cluster.assumed[0].text, HasSubstr("KIP-497"));
+    EXPECT_THAT(cluster.assumed[0].text, HasSubstr("An upgrade to 4.1"));
     EXPECT_THAT(cluster.assumed[0].text, testing::Not(HasSubstr("KIP-320")));
 }
 

@@ -78,6 +78,21 @@ std::string with_safer_clients(const FileText& file, std::vector<Change> changes
     return text;
 }
 
+TEST(ClientFiles, a_misspelt_key_without_a_dot_is_reported_but_not_printed) {
+    const std::string notes = text_of_all_notes(deployment_in_texts(
+        {{"producer.properties", "linger.ms=5\nbatch.size=100\nack=1\nretry=0\nhunter2=x\n"}}));
+    EXPECT_THAT(notes, HasSubstr("3: Kafka ignores an unknown key; did you mean acks?"));
+    EXPECT_THAT(notes, HasSubstr("4: Kafka ignores an unknown key; did you mean retries?"));
+    EXPECT_THAT(notes, HasSubstr("without a setting of Kafka: line 5."));
+    EXPECT_THAT(notes, Not(HasSubstr("hunter2")));
+}
+
+TEST(ClientFiles, a_comment_after_a_value_and_a_scenario_get_a_hint) {
+    EXPECT_THAT(refusal_of_text("producer.properties", "linger.ms=5 # short\n"),
+                HasSubstr("A comment needs its own line"));
+    EXPECT_THAT(refusal_of_text("my.toml", "[[topic]]\nname = \"t\"\n"), HasSubstr("assize run"));
+}
+
 TEST(JavaClientFile, has_a_producer_a_consumer_or_both) {
     const auto clients = [](const char* text) {
         return deployment_in_texts({{"client.properties", text}});

@@ -38,7 +38,7 @@ const Shape kShapes[] = {
     {"findings/strimzi.yaml", "4.1", "b! b! b! b! c! c! c!", "default.replication.factor=3", ""},
     {"shapes/confluent_zookeeper.yml", "2.7", "b b! z!", "offsets.topic.replication.factor=2",
      "loss: The topics that setup creates are not known"},
-    {"shapes/apache_anchors.yml", "4.1", "b! b! c!", "min.insync.replicas=1", "not read: spare"},
+    {"shapes/apache_anchors.yml", "4.1", "b! b! c!", "min.insync.replicas=1", "clients: spare"},
     {"shapes/bitnami_list.yml", "3.6", "x",
      "default.replication.factor=2 offsets.topic.replication.factor=1",
      "loss: The image ignores KAFKA_MIN_INSYNC_REPLICAS"},

@@ -10,9 +10,11 @@ struct Advice {
     /// The guarantee that the change would have preserved, such as "durability.acked-survives". May
     /// be empty.
     std::string property;
-    std::string where;    // Where to change the setting: "producer-1", "topic orders" or "brokers".
-    std::string key;      // Kafka's name for the setting, such as "acks".
-    std::string present;  // The value that the run used, such as "1".
+    /// Where to change the setting, such as "producer-1", "topic orders", "brokers" or
+    /// "controllers".
+    std::string where;
+    std::string key;       // Kafka's name for the setting, such as "acks".
+    std::string present;   // The value that the run used, such as "1".
     std::string proposed;  // The recommended value, such as "all".
     std::string cost;      // A sentence that describes the cost of the change.
 };

@@ -213,6 +213,7 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
         fault.ended ? " for " + time_between(events, fault.began, *fault.ended) : " from now on");
     sentence = as_sentence(with_matches(sentence, matches));
     replace_each(sentence, "the files * ", "any file ");
+    replace_each(sentence, " a open ", " an open ");
     mark_leader(sentence, events, fault);
     return sentence + (fault.stops_targets ? restart_of(events, fault) : "");
 }

@@ -36,6 +36,7 @@ public:
         add_deletion();
         story.about_steps = add_faults();
         add_start_of_outage();
+        add_other_stops();
         sim::stable_sort(candidates_, {}, [](const Candidate& each) {
             return std::pair(each.step.at_ns, each.event);
         });
@@ -47,6 +48,11 @@ public:
             candidates_.pop_back();
         while (candidates_.size() > Story::kStepsMost) shorten();
         for (Candidate& each : candidates_) story.steps.push_back(std::move(each.step));
+        // Readers compare the steps of a real run with the logs of its nodes.
+        if (story.steps.empty() || (story.steps.front().at_ns >= 0 && !run_.target)) return;
+        story.about_steps += fmt::format(
+            "{}Times count from the start of the faults phase, which is {} in the event log.",
+            story.about_steps.empty() ? "" : " ", story_time(events_.origin_ns));
     }
 
 private:
@@ -217,6 +223,30 @@ private:
             {model::NodeFailed::kName, model::KraftFailed::kName, model::ControllerFailed::kName,
              model::MetadataRefused::kName, model::LogDirectoryFailed::kName});
         if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
+    }
+
+    /// Uses the remaining steps for the stops of nodes that no fault names, such as those in a
+    /// rolling restart or after a full disk. A story about a violation shows only its witness.
+    void add_other_stops() {
+        if (!events_.witness.empty()) return;
+        const auto failures = events_.of({model::NodeFailed::kName});
+        for (const std::size_t event : events_.of({sim::ProcessDied::kName})) {
+            const std::string_view name = events_.log.process_of(event);
+            if (candidates_.size() >= Story::kStepsMost) return;
+            if (!name.starts_with("broker-") && !name.starts_with("controller-")) continue;
+            const auto is_its_own = [&](std::size_t each) {
+                return events_.log.process_of(each) == name &&
+                       std::abs(events_.time(event) - events_.time(each)) < kMoment;
+            };
+            const auto failure = std::ranges::find_if(failures, is_its_own);
+            const bool is_told = std::ranges::any_of(events_.faults, [&](const Fault& each) {
+                return each.stops_targets && each.began < event &&
+                       sim::contains(each.targets, name);
+            });
+            const std::size_t told = failure == failures.end() ? event : *failure;
+            if (!is_told || told != event)
+                add(told, {event_sentence(events_, told, "").text, StepRank::kMinor});
+        }
     }
 
     void add_obstacles() {

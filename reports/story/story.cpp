@@ -160,7 +160,8 @@ std::string change_in_words(const checkers::Advice& advice, const std::vector<st
         return fmt::format("Use {} in {}.", advice.key, listed(where));
     if (advice.proposed == advice.where && where.size() > 1)
         return fmt::format("Give {} their own {}.", listed(where), advice.key);
-    const bool is_general = advice.where == "brokers" || advice.where == "cluster";
+    const bool is_general =
+        advice.where == "brokers" || advice.where == "controllers" || advice.where == "cluster";
     return fmt::format("Set {}={} on {}{} (it is {} now).", advice.key, advice.proposed,
                        is_general ? "the " : "", listed(where),
                        advice.present.empty() ? "not set" : advice.present);

@@ -39,7 +39,9 @@ void broker_session(Situation& run, const Outage& outage) {
     const ClusterSetup& cluster = run.setup.cluster;
     const sim::Duration beat =
         run.setup.has_zookeeper() ? cluster.zookeeper_tick : cluster.heartbeat_interval;
-    shorten(run, outage, "brokers", cluster.session_timeout, std::max(kLeast, beat * 3));
+    // With KRaft, only the controllers read this timeout.
+    shorten(run, outage, run.setup.has_zookeeper() ? "brokers" : "controllers",
+            cluster.session_timeout, std::max(kLeast, beat * 3));
 }
 
 void replica_lag(Situation& run, const Outage& outage) {
@@ -155,12 +157,27 @@ void add_addresses(std::vector<Advice>& advice, const RunConfig& setup) {
     }
 }
 
+/// A producer that waits for a silent broker does not notice that the cluster has recovered. Only
+/// its own timeout can then shorten the wait.
+void add_request_timeout(std::vector<Advice>& advice, const RunConfig& setup,
+                         const ClientOutage& wait) {
+    const ProducerSetup* producer = setup.producer(wait.client);
+    if (!producer || producer->request_timeout <= kShortTimeout || wait.length() <= kShortTimeout ||
+        wait.cause.find("until request.timeout.ms=") == std::string::npos)
+        return;
+    advice.push_back({"", producer->name, "request.timeout.ms",
+                      ValueText(producer->request_timeout).text, ValueText(kShortTimeout).text,
+                      "the producer repeats a request that takes longer"});
+}
+
 }  // namespace
 
 void add_advice_for_outages(std::vector<Advice>& advice, const Situation& situation) {
     const RunImpact& run_impact = situation.verdict.run_impact;
     if (run_impact.longest_write_outage || run_impact.longest_read_outage)
         add_addresses(advice, situation.setup);
+    if (run_impact.longest_write_outage)
+        add_request_timeout(advice, situation.setup, *run_impact.longest_write_outage);
     // An outage is not worth a change if an obstacle held up the clients for much longer.
     sim::Duration least = sim::Duration::zero();
     for (const auto& wait : {run_impact.longest_write_outage, run_impact.longest_read_outage}) {

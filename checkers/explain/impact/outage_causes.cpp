@@ -97,10 +97,19 @@ private:
 
     /// Returns a text that says why brokers in `brokers` were not running at the start of `span`.
     std::string absent_at_begin(const Outages::Brokers& brokers, TimeSpan span) const {
-        std::vector<std::string_view> texts;
+        std::vector<std::string> texts;
         for (const std::int32_t broker : brokers) {
-            const auto* absence = times.absence_of(setup_.node_name(broker), begin_of(span));
-            if (absence) texts.push_back(absence->text);
+            const std::string name = setup_.node_name(broker);
+            const auto* absence = times.absence_of(name, begin_of(span));
+            if (!absence) continue;
+            // A short first absence does not explain a long outage, but a crash loop does.
+            const auto again = std::ranges::count_if(
+                run.processes().find(name).deaths,
+                [&](const auto& each) { return each.at > absence->span.to && each.at < span.to; });
+            texts.push_back(absence->text);
+            if (again > 0)
+                texts.back() += again == 1 ? " and stopped once more"
+                                           : fmt::format(" and stopped {} more times", again);
         }
         return fmt::format("{}", fmt::join(texts, ", "));
     }

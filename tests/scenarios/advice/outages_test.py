@@ -111,6 +111,8 @@ def settings_for(advice):
     if key == "group.consumer.session.timeout.ms":  # Its cost names the second key.
         return [f"cluster.config.{key}={value}",
                 f"cluster.config.group.consumer.min.session.timeout.ms={value}"]
+    if where == "controllers":
+        return [f"cluster.nodes.controller-{each}.config.{key}={value}" for each in (101, 102, 103)]
     table = "cluster" if where == "brokers" else re.match("[a-z]+", where)[0] + ".0"
     return [f"{table}.config.{key}={value}"]
 
@@ -155,6 +157,25 @@ class Outages(unittest.TestCase):
                 page, verdict = run(scenario, settings + settings_for(advice[0]))
                 outage = longest(verdict, kind)
                 self.assertLessEqual(seconds(outage["longest_ms"]) if outage else 0, after, page)
+
+    def test_a_producer_that_waits_for_a_silent_leader_needs_a_shorter_request_timeout(self):
+        silent = WRITER + faults(50, 'at = "5s", power_loss = "broker-1", for = "45s"')
+        page, verdict = run(silent)
+        self.assertIn("writes stopped for 30 s", page)
+        self.assertEqual(verdict["advice"][0]["key"], "request.timeout.ms")
+        _, verdict = run(silent, settings_for(verdict["advice"][0]))
+        self.assertLess(seconds(verdict["account"]["longest_write_outage"]["span_ms"]), 13)
+
+    def test_an_outage_names_the_later_stops_of_its_broker(self):
+        again = [f'at = "{at}s", crash = "broker-1", for = "9950ms"' for at in (5, 15, 25)]
+        page, _ = run(WRITER + faults(40, *again), ["topic.0.assignment=[[1]]"])
+        self.assertIn("broker-1 was down (crashed) and stopped 2 more times", page)
+
+    def test_the_steps_show_the_stops_of_nodes_that_no_fault_names(self):
+        page, _ = run(WRITER + faults(20, 'at = "1s", disk_full = "broker-1", for = "15s"'))
+        self.assertRegex(page, r"is full for 15 s\. 2 [\d.]+ s broker-1 stops")
+        page, _ = run(WRITER + faults(60, 'at = "1s", rolling_restart = { target = "brokers" }'))
+        self.assertRegex(page, r"rolling restart .*( s broker-\d stops\..*){3}")
 
     def test_a_group_without_a_coordinator_reads_nothing_while_producers_write(self):
         page, verdict = run(NO_COORDINATOR, ["cluster.config.offsets.topic.replication.factor=1"])

@@ -95,7 +95,7 @@ Plan with_advice(Plan plan, const Advice& advice) {
     constexpr std::string_view kTopic = "topic ";
     constexpr std::string_view kPipeline = "pipeline ";
     const std::string_view where = advice.where;
-    if (where == "brokers") {
+    if (where == "brokers" || where == "controllers") {
         plan.cluster.settings[advice.key] = advice.proposed;
         return plan;
     }

@@ -295,9 +295,17 @@ private:
             lines > 0 && (delivery_.from.empty() || delivery_.to.empty()))
             return fmt::format("lines of the report are damaged: {}", lines);
         if (delivery_.to.empty() && lacks_report()) {
+            if (const auto& lines = traffic_.history.processed(); !lines.empty()) {
+                const auto& [group, topic] = lines.begin()->first;
+                return fmt::format(
+                    "the application reported no record of {} for group {}, but it did report "
+                    "records of {} for group {}",
+                    delivery_.from, delivery_.group, topic, group);
+            }
             return fmt::format(
-                "the application reported nothing: after each record it has to append `processed "
-                "{} {} PARTITION OFFSET` to the file ASSIZE_REPORT",
+                "the application reported nothing. Either it received no record, as can happen "
+                "with auto.offset.reset=latest, or it does not append `processed {} {} PARTITION "
+                "OFFSET` to the file ASSIZE_REPORT",
                 delivery_.group, delivery_.from);
         }
         if (first_blind_) {

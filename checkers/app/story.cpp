@@ -51,7 +51,15 @@ public:
         if (!of_cluster && commit == kNoEvent && traffic_.history.was_stopped_idle() && !is_skipped)
             cause += ". Assize stopped the idle application: raise app.timeout if it needs longer";
         const bool lacks_topic = !to.empty() && !traffic_.run.setup().topic(delivery_.topics()[0]);
-        return lacks_topic && case_.outputs.empty() ? "the topic " + to + " never existed" : cause;
+        if (lacks_topic && case_.outputs.empty()) return "the topic " + to + " never existed";
+        const std::vector<std::string> written = traffic_.topics_written();
+        const auto is_declared = [&](auto& each) {
+            return sim::contains(delivery_.topics(), each);
+        };
+        if (to.empty() || written.empty() || std::ranges::any_of(written, is_declared))
+            return cause;
+        return fmt::format("the application wrote to {}, but never to {}: check the topic's name",
+                           written.front(), to);
     }
 
     std::string tell_repeat() {
@@ -174,6 +182,14 @@ private:
             const state::SentBatch* batch = book_.sends().batch_of(output.send);
             const sim::EventId failed = batch ? batch->retried : kNoEvent;
             verdict_.observed = fmt::format("its output {} was sent, and is in no log", name);
+            if (batch && is_overtaken(*batch) && habit_of(delivery_, traffic_).waits()) {
+                step(failed, "it is not written");
+                blame(Party::kCluster,
+                      "the leader accepted a later batch while the producer's first batch was "
+                      "missing (the known bug first-batch-overtaken)");
+                return "a later batch overtook its batch, and a library can take that "
+                       "acknowledgement for both: set max.in.flight.requests.per.connection=1";
+            }
             if (const AppHistory::Stop* stop = first_stop_between(output.event, failed)) {
                 add_stop(stop);
                 return stop->what + " before its output was acknowledged" +
@@ -220,6 +236,18 @@ private:
                 : ", and commit them only in the transaction");
     }
 
+    /// Returns true if the producer's oldest batch in the partition has a higher sequence number
+    /// than `batch`. A leader accepts such a gap only from a producer that it does not know.
+    bool is_overtaken(const state::SentBatch& batch) const {
+        const auto& written = book_.logs().written();
+        const auto first = std::ranges::find_if(written, [&](const state::WrittenBatch& each) {
+            return each.partition == batch.partition && each.producer_id == batch.producer_id;
+        });
+        return batch.producer_id >= 0 && first != written.end() &&
+               first->producer_epoch == batch.producer_epoch &&
+               first->base_sequence > batch.base_sequence;
+    }
+
     std::string why_unsent() {
         // Assize reads the application's report file with a short delay. In the trace, the last
         // lines that an instance of the application wrote can therefore appear after that instance
@@ -239,7 +267,7 @@ private:
             const bool is_stop = stop != history.stops().end();
             step(is_stop ? stop->moment.event : history.completed()->event, "before it was sent");
             return fmt::format(
-                "it was still in the producer's buffer when {}{}",
+                "it never reached the producer, or was still in its buffer when {}{}",
                 is_stop ? stop->what : "the application ended",
                 unless_it_waits("flush, and accept a record only after its acknowledgement"));
         }
@@ -407,9 +435,11 @@ private:
                 "offsets in the transaction",
                 how);
         }
-        return fmt::format("{} before its offset was committed: only {} prevents that", how,
-                           delivery_.to.empty() ? "a store that keeps offsets with the results"
-                                                : "a transaction with outputs and offsets");
+        return fmt::format("{} before its offset was committed: {}", how,
+                           delivery_.to.empty()
+                               ? "skip a record whose result is already stored, and write no "
+                                 "`processed` line for it"
+                               : "only a transaction with outputs and offsets prevents that");
     }
 
     /// Adds the output to the witness. If a transaction marker follows the output, adds the marker

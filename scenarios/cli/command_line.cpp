@@ -104,7 +104,9 @@ std::string unknown_option(const CLI::App& line, const std::string& argument) {
 std::string unknown_argument(const CLI::App& line, const std::string& argument) {
     if (is_option(argument)) return unknown_option(line, argument);
     if (const auto chosen = line.get_subcommands(); !chosen.empty()) {
-        return fmt::format("{} takes no argument '{}'", chosen.front()->get_name(), argument);
+        const std::string& name = chosen.front()->get_name();
+        return fmt::format("{} takes no argument '{}'{}", name, argument,
+                           name == "serve" ? "; write -- before your command" : "");
     }
     if (argument == "test") return "the tests are run by the wrapper: ./assize test";
     if (argument == "package") return "the packages are built by the wrapper: ./assize package";

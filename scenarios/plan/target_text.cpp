@@ -135,7 +135,8 @@ std::vector<std::string> names_of_the_same_kind(std::string_view text, const Sce
 std::string no_such_target(std::string_view text, const Scenario& scenario) {
     std::vector<std::string> known = names_of_all(scenario);
     if (!scenario.app && (text == kAppTarget || text == kRandomApp || text == name_of_copy(1))) {
-        return "this session has no application as a target; start it with --set app.copies=1";
+        return "this session has no application as a target; only `assize serve --set app.copies=1 "
+               "-- COMMAND` starts one";
     }
     for (const auto& [word, kind] : kWords) known.emplace_back(word);
     for (const TopicPlan& topic : scenario.topics) {

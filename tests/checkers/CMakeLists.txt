@@ -127,6 +127,7 @@ assize_test(
   SOURCES
   app/app_verdict_test.cpp
   app/client_progress_test.cpp
+  app/story_test.cpp
   share/share_groups_test.cpp
   state/script.cpp
   properties/transaction/atomicity_test.cpp

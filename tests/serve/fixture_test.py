@@ -65,7 +65,8 @@ class Fixture(ServeTest):
         return {each.parent.resolve() for each in self.folder.glob("runs/**/plan.toml")}
 
     def test_only_tests_with_a_violation_or_a_mistake_fail_and_keep_their_runs(self):
-        self.pytest(SUITE, "-k", "not (in_a_session or is_killed or in_vain or misspells)")
+        self.pytest(SUITE, "-k",
+                    "not (in_a_session or accepts_too or is_killed or in_vain or misspells)")
         problems = self.problems()
         self.assertEqual({name: kind for name, (kind, _) in problems.items()}, {
             "test_violates": "failure", "test_fails_by_itself": "failure",
@@ -108,6 +109,12 @@ class Fixture(ServeTest):
         self.assertEqual(self.pytest(SUITE, "-k", "in_a_session", before=session), 0, self.said)
         self.assertIn("left a Kafka client open", self.said)
         self.assertEqual(len(list(self.folder.glob("served/small-*"))), 2)  # The first and last.
+
+    def test_a_test_inside_a_session_fails_if_an_accepted_record_is_missing(self):
+        session = [PROGRAM, "serve", "small.toml", "--port", "0", "--"]
+        self.assertEqual(self.pytest(SUITE, "-k", "accepts_too_much", before=session), 1, self.said)
+        self.assertIn("1 of 2 accepted records never reached",
+                      self.problems()["test_accepts_too_much"][1])
 
     def test_no_server_outlives_a_pytest_that_is_killed_although_its_fork_does(self):
         self.assertEqual(self.pytest(SUITE, "-k", "is_killed"), -signal.SIGKILL, self.said)

@@ -129,6 +129,13 @@ serve::LiveSourceOptions SessionLoop::source_options() {
         steering_.begin(plan_, *clients_);
         session_.on_ready(*clients_, source_);
     };
+    // A test that has passed has done all its work, although its test suite is still running.
+    const auto take_report = [this](bool is_last) {
+        const serve::ResetRequest& reset = steering_.reset_request();
+        const bool has_passed =
+            reset.loss != serve::ResetRequest::Loss::kNotStated && !reset.wants_report;
+        return session_.take_report(is_last && (!source_.is_resetting() || has_passed));
+    };
     serve::RunClients run_clients;
     if (options_.virtual_time)
         run_clients = std::bind_front(&SessionFrontend::run_command, &session_);
@@ -144,7 +151,7 @@ serve::LiveSourceOptions SessionLoop::source_options() {
             .poll = [this] { return session_.poll(); },
             .on_turn = [this] { session_.on_turn(); },
             .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
-            .take_report = [this](bool is_over) { return session_.take_report(is_over); },
+            .take_report = take_report,
             .record = [this](const serve::Input& input) { session_.record(input); },
             .on_jobs = &LimitGuard::set_paused,
             .run_clients = run_clients};

@@ -136,6 +136,11 @@ def test_in_a_session(_, kafka):
     assert write_to_leader(ports_of(kafka), batch(b"first")) == 0
 
 
+def test_accepts_too_much(kafka):
+    Path(os.environ["ASSIZE_REPORT"]).write_text("accepted first\naccepted second\n")
+    write_to_leader(ports_of(kafka), batch(b"first"))
+
+
 def test_is_killed(kafka):
     children = Path(f"/proc/self/task/{os.getpid()}/children").read_text()
     if (fork := os.fork()) == 0:

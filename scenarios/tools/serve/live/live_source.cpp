@@ -56,7 +56,7 @@ void LiveSource::run_until(Gateway& gateway, sim::Instant limit) {
         // Poll once more, because some connections may just have been closed.
         sockets_.wait(gateway, mailbox_.descriptor(), 0_ns);
         connections_at_end_ = sockets_.connections();
-        for (Input& input : options_.take_report(!is_resetting_)) enter(std::move(input));
+        for (Input& input : options_.take_report(true)) enter(std::move(input));
         enter({Input::Kind::kEnd});
         sockets_.deliver(gateway);
         sockets_.close_all();

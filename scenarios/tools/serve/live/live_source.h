@@ -42,7 +42,7 @@ struct LiveSourceOptions {
     /// that opened it.
     std::function<std::uint8_t(int)> copy_at;
     /// Returns the changes of the application's report file. It is called with false before each
-    /// round of client requests is applied. It is called with true at the end of the session.
+    /// round of client requests is applied. It is called with true at the end of a cluster.
     std::function<std::vector<Input>(bool)> take_report;
     /// Called for each input, before it is applied.
     std::function<void(const Input&)> record;

@@ -115,6 +115,10 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         verdict.anomalies.assign(anomalies.begin(), anomalies.end());
     } else if (!findings.doubts.empty()) {
         report_doubts(findings, verdict);
+    } else if (!findings.cannot_tell.empty()) {
+        verdict.status = Status::kUndecided;
+        verdict.promise = Promise::kNone;
+        verdict.summary = verdict.reason = findings.cannot_tell;
     }
     CHECKER_ASSERT(!has_unexplained || (verdict.status == Status::kViolated &&
                                         verdict.promise == Promise::kPromised && !verdict.caveat),

@@ -33,6 +33,9 @@ struct Findings {
     /// The component that the run would need in order to test the guarantee, such as "an
     /// authorizer". Empty if no component is missing.
     std::string_view lacks = {};
+    /// The reason why the run cannot show that the guarantee held, although there is no violation.
+    /// Another guarantee must report the anomaly, because this field does not affect the exit code.
+    std::string_view cannot_tell = {};
     /// The searches that found more than kKept violations. Only the first kKept violations of each
     /// search are stored in `violations`.
     std::vector<std::function<void(const ViolationSink&)>> long_searches = {};

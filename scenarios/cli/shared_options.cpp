@@ -47,7 +47,7 @@ void add_plan_options(Command& command, PlanOptions& options) {
     add_set(command, options.settings);
     add_broker_config(command, options.broker_config);
     command.option("--out", "DIR", options.out,
-                   "Write the results to a new folder in DIR (default: out)");
+                   "Write or replace the run's folder in DIR (default: out)");
     command.option("--bug,--variant", "NAME", options.bug,
                    "Switch on a bug in the simulated cluster (see assize list bugs)");
     add_strict(command, options.strict);

@@ -4,6 +4,7 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/commit_monotonic.h"
+#include "sim/numbers.h"
 
 namespace assize::checkers {
 
@@ -95,9 +96,10 @@ private:
                           .offsets = Range::of(before.offset - 1),
                           .group = run_.ledger().group_name(group_)};
         auto describe = [scope, &before, after, at](PropertyVerdict& verdict) {
-            verdict.summary =
-                fmt::format("the committed offset of group {} for {} went back from {} to {}",
-                            scope.group, scope.partition, before.offset, after);
+            const bool is_ahead = sim::parse_number<std::int64_t>(after) > before.offset;
+            verdict.summary = fmt::format(
+                "the committed offset of group {} for {} {} from {} to {}", scope.group,
+                scope.partition, is_ahead ? "jumped" : "went back", before.offset, after);
             verdict.expected = fmt::format("offset {}, which was acknowledged", before.offset);
             verdict.observed = after;
             verdict.witness = {{before.ended, fmt::format("{} is committed", before.offset)},

@@ -96,7 +96,13 @@ public:
                                              ledger_.transactions().producer_name(transaction_));
         verdict_.subjects.push_back({"transaction", ledger_.word(transaction_.id),
                                      transaction_.producer_epoch, transaction_.producer_epoch + 1});
-        verdict_.summary = fmt::format("{}{}", name, in_words(broken_.breach));
+        // Clients cannot tell a wrong marker from a broker that returns aborted records.
+        const bool is_aborted_read = !ledger_.sees_nodes() && broken_.tally.committed > 0 &&
+                                     transaction_.is_told(Transaction::End::kAbort);
+        verdict_.summary =
+            is_aborted_read
+                ? name + " was reported as aborted, but its records are read with read_committed"
+                : fmt::format("{}{}", name, in_words(broken_.breach));
         verdict_.expected = fmt::format("all or nothing of {} (producer id {}, epoch {})", name,
                                         transaction_.producer_id, transaction_.producer_epoch);
         builder_.step(transaction_.began, "it begins");

@@ -155,6 +155,8 @@ public:
     }
     std::int64_t delivered() const { return delivered_; }
     std::int64_t aborted() const { return aborted_; }
+    /// Returns true if a delivered record seems committed, although its producer has aborted it.
+    bool has_disputed() const { return has_disputed_; }
 
 private:
     void look_at(const ReadSpan& read_span, const Delivery& delivery) {
@@ -171,6 +173,10 @@ private:
                 {&read_span, delivery, *row, opened_at(delivery.offset, *row, ledger_)});
             return;
         }
+        if (!ledger_.sees_nodes() && row->seen_fate == TransactionFate::kCommitted) {
+            const std::uint32_t number = ledger_.sends().at(row->send).transaction;
+            has_disputed_ |= ledger_.transactions().all()[number].is_told(Transaction::End::kAbort);
+        }
         const Opened* open = stable_[read_span.partition].open_at(delivery.offset, delivery.event);
         // We ignore a transaction that started after the read. Such a transaction belongs to a
         // later leader's log, which the reader did not see.
@@ -185,6 +191,7 @@ private:
     std::int64_t delivered_ = 0;
     /// The number of delivered records that belong to aborted transactions.
     std::int64_t aborted_ = 0;
+    bool has_disputed_ = false;
 };
 
 /// Adds the transaction of a send to the subjects of the verdict. Returns the name of the
@@ -280,6 +287,11 @@ Findings check_read_committed(const RunState& run) {
     sim::stable_sort(findings.violations, {},
                      [](const Violation& each) { return each.anomaly != Anomaly::kAbortedRead; });
     findings.was_tested = search.delivered() > 0 && !ledger.transactions().all().empty();
+    if (search.has_disputed()) {
+        findings.cannot_tell =
+            "a consumer received records that their producer had aborted, and only the brokers "
+            "know which marker follows them: see atomicity.transaction";
+    }
     findings.exposure["delivered"] = search.delivered();
     if (!findings.violations.empty()) findings.exposure["aborted"] = search.aborted();
     return findings;

@@ -6,9 +6,11 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cctype>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <map>
 #include <optional>
 #include <sstream>
 #include <system_error>
@@ -156,6 +158,24 @@ std::optional<std::string> version_of_jars(const std::vector<std::filesystem::pa
     return version;
 }
 
+/// Fails: One of Kafka's jars has two versions, as after an incremental build. Java would silently
+/// use the classes of the first one.
+sim::Result<void, std::string> check_unique(const std::vector<std::filesystem::path>& jars) {
+    std::map<std::string, std::string> by_artifact;
+    for (const std::filesystem::path& jar : jars) {
+        const std::string name = jar.filename().string();
+        std::size_t dash = name.find('-');
+        while (dash != name.npos && !std::isdigit(name[dash + 1])) dash = name.find('-', dash + 1);
+        const auto has = [&](const char* part) { return name.find(part, dash) != name.npos; };
+        if (!name.starts_with("kafka") || has("-test") || has("-sources") || has("doc.")) continue;
+        if (const auto [first, is_new] = by_artifact.emplace(name.substr(0, dash), name); !is_new) {
+            return sim::Failure(fmt::format("`{}` has both {} and {}: remove one of them",
+                                            jar.parent_path().string(), first->second, name));
+        }
+    }
+    return {};
+}
+
 /// Returns the cache folder for derived files. Java's class archive is valid only for the same Java
 /// and the same jars. So the folder's name depends on the Java version, and on the path and date of
 /// each jar.
@@ -234,10 +254,12 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     const std::optional<std::string> version = version_of_jars(found.jars);
     if (!version) {
         return sim::Failure(fmt::format(
-            "there is no kafka_2.13-VERSION.jar in `{}` or its libs/: expected a version with "
-            "three numbers, an unpacked binary distribution of Kafka, or a folder with its jars",
+            "there is no kafka_2.13-VERSION.jar in `{}` or its libs/: expected a release such as "
+            "4.4.0, an unpacked binary distribution of Kafka, or a folder with all its jars. In a "
+            "source tree, `./gradlew releaseTarGz` builds such a distribution",
             folder.string()));
     }
+    TRY(check_unique(found.jars));
     found.version = *version;
     found.derived = derived_folder_of(found);
     return check_versions(found, choice, cluster).map([&] { return found; });

@@ -29,6 +29,11 @@ sim::Result<void, std::string> run_storage_tool(const Distribution& distribution
     const auto done =
         run_to_end(java_command(distribution, arguments), logging_to(folder / "format.log"));
     if (done) return done;
+    if (done.error().find("ClassNotFoundException") != std::string::npos) {
+        return sim::Failure(fmt::format("a jar in `{}` is missing or damaged:\n{}",
+                                        distribution.jars.front().parent_path().string(),
+                                        done.error()));
+    }
     return sim::Failure(fmt::format("Kafka {} cannot format a disk with `{}`:\n{}",
                                     distribution.version, fmt::join(features, " "), done.error()));
 }

@@ -77,6 +77,10 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
     if (saved.summary->git != now.git || saved.summary->version != now.version) {
         what += fmt::format("; the saved run used assize {} ({}), and the replay used {} ({})",
                             saved.summary->version, saved.summary->git, now.version, now.git);
+    } else if (now.target) {
+        what +=
+            "; a run repeats only with the same jars and the same Java, so check whether you "
+            "have rebuilt Kafka";
     }
     const auto before = read_events_in(saved.folder, saved.summary->verdict);
     if (!before) return what + "\n  the saved trace cannot be read: " + before.error();

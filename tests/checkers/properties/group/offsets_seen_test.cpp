@@ -48,6 +48,13 @@ TEST(OffsetsSeen, an_older_acknowledged_offset_shows_a_loss) {
     EXPECT_EQ(script.after_takeover(2), "violated* held*");
 }
 
+TEST(OffsetsSeen, an_offset_that_nobody_committed_has_jumped) {
+    MembersOnly script;
+    script.answer(4);
+    EXPECT_EQ(script.after_takeover(5), "violated* held*");
+    EXPECT_TRUE(script.verdict(Property::kOffsetsSurvive).summary.ends_with("jumped from 4 to 5"));
+}
+
 TEST(OffsetsSeen, an_older_offset_without_an_answer_was_committed_late) {
     MembersOnly script;
     script.answer(2, model::CommitOutcome::kUnknown);

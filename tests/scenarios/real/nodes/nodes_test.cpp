@@ -119,6 +119,25 @@ TEST_F(NodesWithFakeJava, a_distribution_has_the_version_of_its_broker_jar) {
     }
 }
 
+TEST_F(NodesWithFakeJava, two_versions_of_one_jar_of_kafka_are_rejected) {
+    for (const char* name : {"kafka-storage-4.4.0.jar", "kafka-storage-api-4.4.0.jar"})
+        EXPECT_TRUE(write_whole_file(root_ / "kafka/libs" / name, ""));
+    EXPECT_EQ(error_of({.folder = root_ / "kafka"}), "");
+    EXPECT_TRUE(write_whole_file(root_ / "kafka/libs/kafka-storage-4.4.1-SNAPSHOT.jar", ""));
+    EXPECT_TRUE(mentions(error_of({.folder = root_ / "kafka"}),
+                         "both kafka-storage-4.4.0.jar and kafka-storage-4.4.1-SNAPSHOT.jar"));
+}
+
+TEST_F(NodesWithFakeJava, a_missing_class_is_not_blamed_on_the_features) {
+    add_program("java", R"(#!/bin/sh
+[ "$1" != --version ] || { echo openjdk 17.0.15; exit; }
+echo java.lang.ClassNotFoundException: LogConfig; exit 1
+)");
+    const auto nodes = prepare(one_node());
+    ASSERT_FALSE(nodes);
+    EXPECT_TRUE(mentions(nodes.error(), "libs` is missing or damaged"));
+}
+
 TEST_F(NodesWithFakeJava, the_version_of_java_is_found_among_other_lines) {
     set("JAVA_TOOL_OPTIONS", "-XX:+Invalid");
     add_program("java", R"(#!/bin/sh

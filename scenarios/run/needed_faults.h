@@ -10,8 +10,8 @@
 
 namespace assize::scenarios {
 
-/// The total number of events that the reruns of faults_needed_for() may have. This many events
-/// take one or two seconds.
+/// faults_needed_for() starts its reruns only if it expects them to have at most this many events,
+/// which take one or two seconds. It gives up after three times as many.
 inline constexpr std::int64_t kEventsOfReruns = 1'500'000;
 
 /// Returns a copy of the plan in which one fault never starts. The other faults keep their numbers,

@@ -26,6 +26,7 @@ void run_in_workers(std::size_t needed, const Workers::MakePlan& make_plan, RunS
     Workers workers({.count = options.workers,
                      .limits = options.limits,
                      .wall_seconds = options.wall_seconds,
+                     .slowness_of_real_runs = options.slowness_of_real_runs,
                      .start = start},
                     make_plan);
     std::size_t next = 0;

@@ -15,7 +15,9 @@ struct RunPlansOptions {
     int workers = 1;
     AttemptLimits limits = {};
     std::function<bool()> interrupted = {};
-    int wall_seconds = 60;  // See Workers::Options.
+    // See Workers::Options for these two.
+    int wall_seconds = 60;
+    int slowness_of_real_runs = kSlownessOfRealRuns;
 };
 
 /// Receives the outcome of the plan with the given index. The function returns a number n, which

@@ -109,8 +109,8 @@ std::optional<Outcome> Workers::bury(WorkerSlot& seat) {
 }
 
 std::optional<Outcome> Workers::stop_if_too_long(WorkerSlot& seat) const {
-    const std::int64_t seconds =
-        std::int64_t{options_.wall_seconds} * (seat.process->is_real() ? kSlownessOfRealRuns : 1);
+    const int slowness = seat.process->is_real() ? options_.slowness_of_real_runs : 1;
+    const std::int64_t seconds = std::int64_t{options_.wall_seconds} * slowness;
     if (seat.task->begun.elapsed_ns() / kSecondNs < seconds) return std::nullopt;
     seat.process.reset();
     return Outcome{.ending = Outcome::Ending::kOverLimit,

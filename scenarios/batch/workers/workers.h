@@ -42,9 +42,10 @@ public:
     struct Options {
         int count = 1;
         AttemptLimits limits = {};
-        /// A run is stopped after this time, multiplied by the slowness_of() its plan. It then ends
-        /// with kOverLimit.
+        /// A run is stopped after this time, and then ends with kOverLimit.
         int wall_seconds = 60;
+        /// The factor by which `wall_seconds` grows for a plan with real processes.
+        int slowness_of_real_runs = kSlownessOfRealRuns;
         int poll_ms = 100;  // The interval at which take() checks limits and interruptions.
         RunStart start = RunStart::kBeginning;
     };

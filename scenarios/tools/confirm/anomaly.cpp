@@ -116,7 +116,8 @@ sim::Result<Anomaly, std::string> anomaly_of(const checkers::Verdict& whole,
     const auto finding = finding_in(whole, caveat);
     if (finding.empty()) {
         return sim::Failure(
-            fmt::format("the model violates no guarantee{}{}, so there is nothing to confirm",
+            fmt::format("the model violates no guarantee{}{}, so there is nothing to confirm. "
+                        "To test a Kafka that differs from the model, use `assize run --on`",
                         caveat.empty() ? "" : " because of ", caveat));
     }
     std::set<Symptom> of_safety;

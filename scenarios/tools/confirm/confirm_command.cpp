@@ -25,6 +25,7 @@
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/refusals.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/confirm/confirmation.h"
@@ -163,6 +164,12 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock,
     const auto plan = TRY(load_plan(choice));
     if (options.on.empty())
         options.on = plan.on.value_or(to_string(real::default_kafka_for(plan.cluster)));
+    if (const std::string part = part_that_needs_kafka(plan); !part.empty()) {
+        return sim::Failure(bad_input(fmt::format(
+            "{} needs real Kafka, so there is no simulated run to confirm. Run: assize run {} "
+            "--on {}",
+            part, choice.path, options.on)));
+    }
     if (options.clients.empty()) options.clients = plan.clients.value_or("");
     return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
         const bool is_refused = why.kind == Obstacle::Kind::kRefused;

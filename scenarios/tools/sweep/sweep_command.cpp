@@ -443,7 +443,8 @@ ExitCode run_sweep_command(const SweepOptions& options, const CommonOptions& com
     run_swept_plans(*sweep, *plans,
                     {.workers = options.workers,
                      .limits = limits,
-                     .wall_seconds = static_cast<int>(wall_seconds)},
+                     .wall_seconds = static_cast<int>(wall_seconds),
+                     .slowness_of_real_runs = 1},
                     common);
 
     written = write_sweep(folder, *sweep);

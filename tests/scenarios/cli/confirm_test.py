@@ -226,6 +226,8 @@ class Confirm(WithStandIn):
         self.assertIn("nothing to confirm", self.confirm(self.plan(""), code=NOTHING).stderr)
         self.assertIn("cannot be given", self.confirm("ignored-sync", code=REFUSED).stderr)
         self.assertIn("mean stale-min-isr", self.confirm("stale-min-isq", code=REFUSED).stderr)
+        self.assertIn("no simulated run to confirm. Run: assize run share_leader_crash --on ",
+                      self.confirm("share_leader_crash", code=REFUSED).stderr)
         self.call(PROGRAM, "confirm", self.plan(DUPLICATE), "--on", "redpanda", code=USAGE)
         self.confirm("small.toml", "--clients=python", code=USAGE)
         self.assertIn("only in virtual time",

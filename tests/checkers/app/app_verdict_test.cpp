@@ -46,6 +46,8 @@ TEST(AppVerdict, each_output_is_counted_against_the_inputs_with_its_identity) {
         script.add("invoices", row.outputs);
         script.complete();
         EXPECT_EQ(script.judge(), row.verdict) << &row - rows;
+        EXPECT_EQ(script.least().name, "app.at-least-once");
+        EXPECT_EQ(script.most().name, "app.at-most-once");
     }
 }
 
@@ -57,6 +59,7 @@ TEST(AppVerdict, the_first_outputs_must_have_the_order_of_their_inputs) {
         script.add("orders", {"a", "b", "c"});
         script.add("invoices", outputs);
         script.judge();
+        EXPECT_EQ(script.order().name, "app.order");
         return script.order().status;
     };
     EXPECT_EQ(status_with({"a", "b", "a", "x", "c"}), Status::kHeld);

@@ -90,12 +90,26 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
             each.event < overwritten)
             present = std::max(present, each.event);
     }
-    sim::EventId elected = state::kNoEvent;
+    const Leadership* without = nullptr;
     for (const Leadership& each : log.leaderships()) {
         if (each.epoch.value() <= batch.leader_epoch || each.log_end.value() > location.offset)
             continue;
-        elected = each.event;
-        if (elected > present) break;
+        without = &each;
+        if (each.event > present) break;
+    }
+    sim::EventId elected = without ? without->event : state::kNoEvent;
+    // Another broker may then have led and committed the record. In that case, the record is lost
+    // only when the broker without it leads again. The log end does not reveal that election,
+    // because this broker has written another record at the offset.
+    bool is_back = false;
+    for (const Leadership& each : log.leaderships()) {
+        if (!without || batch.survives || each.epoch <= without->epoch) continue;
+        if (each.leader != without->leader) {
+            is_back |= each.event < batch.committed && each.log_end.value() > location.offset;
+        } else if (is_back && each.event > batch.committed) {
+            elected = each.event;
+            break;
+        }
     }
     // The old leader may append the batch after the election, if it does not yet know that it has
     // been replaced. In that case, we return the event of the append instead of the election.

@@ -14,6 +14,17 @@ using state::ReadSpan;
 
 namespace {
 
+/// Returns true if the consumer has lost the partition, and only seeks followed its last record.
+bool ends_with_unused_seeks(const ReadSpan& read_span) {
+    const std::vector<ReadSpan::Turn>& turns = read_span.turns;
+    const std::size_t end = read_span.deliveries.size();
+    if (read_span.over == kNoEvent || turns.empty()) return false;
+    return turns.front().index < end && turns.back().index == end &&
+           std::ranges::all_of(turns, [&](const ReadSpan::Turn& each) {
+               return each.index < end || each.reason == model::PositionReason::kSeek;
+           });
+}
+
 void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<Stretch>& all) {
     std::size_t delivery = 0;
     const auto add = [&](const ReadSpan::Turn* turn, bool replaces, std::size_t until) {
@@ -52,10 +63,7 @@ void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<S
         if (!is_last && turns[i + 1].index == turns[i].index) continue;
         // Ignore a seek if the consumer loses the partition before it receives another record. Such
         // a seek says nothing about the position of the group.
-        const bool is_unused = is_last && i > 0 && read_span.over != kNoEvent &&
-                               turns[i].index == read_span.deliveries.size() &&
-                               turns[i].reason == model::PositionReason::kSeek;
-        if (is_unused && turns[i - 1].index < turns[i].index) continue;
+        if (is_last && ends_with_unused_seeks(read_span)) continue;
         const bool replaces = i > 0 && turns[i - 1].index == turns[i].index;
         add(&turns[i], replaces, is_last ? read_span.deliveries.size() : turns[i + 1].index);
     }

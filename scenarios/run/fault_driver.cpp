@@ -396,6 +396,7 @@ std::string FaultDriver::why_waiting(const FaultProgress& course) const {
 
 void FaultDriver::heal(const std::set<std::string>& living) {
     healed_ = true;
+    early_repair_ = world_.simulation().now() + world_.plan().phases.healing.within / 2;
     node_restarts_.reset();
     down_counts_.crash_all_but(living);
     for (FaultProgress& course : courses_) {
@@ -423,6 +424,11 @@ void FaultDriver::note_if_cut_short(const FaultProgress& course) {
 void FaultDriver::tend(const std::set<std::string>& living) {
     down_counts_.tend();
     node_restarts_.tend(living);
+    // A change that took effect after its undo, such as a replication throttle, can prevent the
+    // recovery. The operator therefore does not wait for the recovery until the end.
+    if (world_.simulation().now() < early_repair_ || operator_.jobs() > 0) return;
+    early_repair_ = sim::Instant::never();
+    if (std::ranges::any_of(courses_, is_undo_in_doubt)) repair();
 }
 
 /// Other changes are not undone twice, because that would repair a node that missed the first undo.

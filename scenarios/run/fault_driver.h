@@ -77,6 +77,7 @@ public:
     /// crashes all other nodes.
     void heal(const std::set<std::string>& living);
     /// Restarts the nodes in `living` that exited on their own. Called repeatedly after heal().
+    /// Also calls repair() once if the recovery takes more than half of its time.
     void tend(const std::set<std::string>& living);
     /// Returns true if a random fault may have left a change behind that was meant to be temporary.
     /// Requires: heal() was called, and the operator's jobs have ended.
@@ -205,6 +206,7 @@ private:
     std::vector<FaultProgress*> waiting_;
     std::vector<std::string> notes_;
     std::int64_t begun_ = 0;
+    sim::Instant early_repair_ = sim::Instant::never();
     bool listening_ = false;
     bool restarts_nodes_ = false;  // True while tend_session() restarts nodes.
     bool healed_ = false;

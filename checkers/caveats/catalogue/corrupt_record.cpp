@@ -11,6 +11,9 @@ namespace assize::checkers {
 
 namespace {
 
+constexpr Anomalies kOfUnreadCommits{Anomaly::kCommitRegression, Anomaly::kStaleOffsetFetch,
+                                     Anomaly::kRepeatedProcessing};
+
 /// Kafka does not repair a corrupt record in the leader's log, and does not elect another leader.
 /// Followers fetch the corrupt record again and again, and may leave and rejoin the ISR meanwhile.
 void add_corrupt_leaders(Observation& seen) {
@@ -151,13 +154,42 @@ void add_unread_markers(Observation& seen, const UnreadMarkers::Leader& leader) 
     }
 }
 
+/// Adds the consequences of a group coordinator that loaded a damaged log. It does not verify
+/// checksums, and it ignores a record whose key has an unknown version. An older commit then stays
+/// in force. Only the lowest damaged offset is known, so each commit from there on may be affected.
+/// Source: Kafka 3.9, GroupMetadataManager.doLoadGroupsAndOffsets.
+void add_unread_commits(Observation& seen, const UnreadMarkers::Leader& leader) {
+    const state::Ledger& ledger = seen.ledger();
+    ledger.commits().for_each([&](std::uint32_t group, std::uint32_t partition,
+                                  const state::Commits::OfPartition& commits) {
+        if (seen.run().offsets_partition_of(ledger.group_name(group)) != leader.partition) return;
+        std::int64_t highest = -1;
+        for (const state::CommittedOffset& each : commits.written) {
+            if (each.written_at >= leader.damaged_at && each.written < leader.read_at)
+                highest = std::max(highest, each.offset);
+        }
+        if (highest < 0) return;
+        seen.add(kOfUnreadCommits,
+                 {.partition = ledger.partition_name(partition),
+                  .offsets = {-1, highest},
+                  .group = ledger.group_name(group)},
+                 {leader.since,
+                  fmt::format("{} loaded the committed offsets from {}, which is damaged on its "
+                              "disk at offset {} or later",
+                              seen.setup().node_name(leader.broker), leader.partition,
+                              leader.damaged_at)});
+    });
+}
+
 void observe_corrupt_record(Observation& seen) {
     add_corrupt_leaders(seen);
     add_corrupt_quorum_leader(seen);
     add_corrupt_quorum_followers(seen);
     add_corrupt_followers(seen);
-    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders())
+    for (const UnreadMarkers::Leader& leader : seen.trackers().unread_markers.leaders()) {
         add_unread_markers(seen, leader);
+        add_unread_commits(seen, leader);
+    }
 }
 
 }  // namespace
@@ -168,12 +200,13 @@ const Caveat kCorruptRecord{
              .evidence = Evidence::kSource,
              .summary =
                  "A record is corrupt on a replica's disk, and Kafka does not repair it. Followers "
-                 "and consumers that read from this replica stop at the corrupt record",
+                 "and consumers that read from this replica stop at the corrupt record. A group "
+                 "coordinator that loads the record can return an older committed offset",
              .reference = "AbstractFetcherThread.processFetchRequest, LogLoader.recoverLog",
              .versions = "trunk of October 2024",
              .workaround = "move the leadership to an intact replica, and delete the corrupt copy",
              .scenario = "corrupt_record"},
-    .explains = kStuckClients | kDirtyReads |
+    .explains = kStuckClients | kDirtyReads | kOfUnreadCommits |
                 Anomalies{Anomaly::kNoRecovery, Anomaly::kPollSkip, Anomaly::kSkippedProcessing},
     .observe = observe_corrupt_record};
 

@@ -83,12 +83,15 @@ void Commits::on(const model::OffsetCommitEnded& fact, const sim::Event& event) 
 }
 
 void Commits::on(const model::OffsetCommitted& fact, const sim::Event& event) {
+    // A replaced coordinator can still write after its successor has loaded the log.
+    const bool is_too_late = is_truncated(fact.group, fact.coordinator_epoch, fact.written_at);
     of(fact.group, fact.partition)
         .written.push_back({.offset = fact.offset,
                             .generation = fact.generation,
                             .coordinator_epoch = fact.coordinator_epoch,
                             .written_at = fact.written_at,
-                            .written = event.id});
+                            .written = event.id,
+                            .truncated = is_too_late ? event.id : kNoEvent});
 }
 
 void Commits::on(const model::CommittedOffsetRemoved& fact, const sim::Event& event) {

@@ -240,6 +240,9 @@ class List(unittest.TestCase):
                     continue
                 fired = answer.returncode in (HELD, VIOLATED, UNDECIDED)
                 self.assertTrue(fired or "never fired" in answer.stderr, answer.stderr)
+                # Without its own row in kFaultSentences, a story quotes the raw description.
+                story = answer.stdout.partition("What happened")[2].partition("\n\n")[0]
+                self.assertNotRegex(story, r"A fault starts:|\{|->", fault["name"])
 
     def test_the_bugs_that_can_be_planted_are_listed_with_what_is_wrong(self):
         listed = self.listed("variants")

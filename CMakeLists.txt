@@ -14,6 +14,7 @@ set(CMAKE_RUNTIME_OUTPUT_DIRECTORY "${PROJECT_BINARY_DIR}/bin")
 option(ASSIZE_BUILD_TESTS "Build the tests and the benchmarks" ${PROJECT_IS_TOP_LEVEL})
 option(ASSIZE_WITH_MPI "Let the ranks of mpirun share one hunt, if Open MPI is installed" ON)
 option(ASSIZE_COVERAGE "Count the lines of model/ that the program executes" OFF)
+set(ASSIZE_PROFILE "" CACHE STRING "Whether the build writes (generate) or reads (use) a profile")
 
 # These sanitizers have their own allocator, and map much more memory than the program uses.
 if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=[^ ]*(address|thread)")
@@ -28,6 +29,7 @@ include(AssizeCompilerCache)
 include(AssizeJobs)
 include(AssizeWarnings)
 include(AssizeDeterminism)
+include(AssizeProfile)
 include(AssizeLibrary)
 include(AssizeRevision)
 include(AssizeProgram)
@@ -42,6 +44,10 @@ add_subdirectory(scenarios)
 
 if(ASSIZE_COVERAGE)
   add_subdirectory(tests/coverage)
+endif()
+
+if(ASSIZE_PROFILE)
+  assize_apply_profile(assize)
 endif()
 
 if(ASSIZE_BUILD_TESTS)

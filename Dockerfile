@@ -6,7 +6,7 @@ ARG BASE=docker.io/library/debian:12-slim
 
 FROM ${BASE} AS build
 COPY . /assize
-RUN /assize/assize package
+RUN /assize/assize package --quick
 
 FROM scratch AS packages
 COPY --from=build /assize/build/packages/ /

@@ -16,7 +16,7 @@ jobs:
     container:
       image: debian:12
       options: --privileged # The minimal roots mount /proc and /dev.
-    timeout-minutes: 60
+    timeout-minutes: 120
     steps:
       - run: apt-get update
       - run: >
@@ -27,7 +27,7 @@ jobs:
       - run: ./assize package
       - name: The tag is the version of the program
         if: github.ref_type == 'tag'
-        run: test "v$(./assize --version | cut -d ' ' -f 2)" = "$GITHUB_REF_NAME"
+        run: test "v$(build/package/bin/assize --version | cut -d ' ' -f 2)" = "$GITHUB_REF_NAME"
       - run: tests/package/minimal_roots build/packages
       - uses: actions/upload-artifact@v4
         with:

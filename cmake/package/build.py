@@ -91,6 +91,9 @@ def main(build: Path, folder: Path):
         else:
             print("assize: the JUnit jar is skipped; it needs: sudo apt-get install "
                   "default-jdk-headless junit5", file=sys.stderr)
+        # Commands such as `pip install assize-*.whl` must find only one version.
+        for older in folder.glob("assize[-_]*"):
+            older.unlink()
         for package in packages:
             print(package.replace(folder / package.name))
 

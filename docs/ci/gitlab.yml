@@ -25,7 +25,7 @@ assize-package:
         apt-get install --yes ca-certificates git
         clone=$(mktemp -d)
         git clone "$ASSIZE_REPOSITORY" "$clone"
-        (cd "$clone" && git checkout --detach "$ASSIZE_REVISION" && ./assize package)
+        (cd "$clone" && git checkout --detach "$ASSIZE_REVISION" && ./assize package --quick)
         mkdir -p .assize-package
         cp "$clone"/build/packages/assize_*.deb .assize-package/
       fi

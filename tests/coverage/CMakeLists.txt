@@ -7,8 +7,7 @@ target_compile_options(assize_model PRIVATE --coverage -fprofile-filter-files=mo
                                             -fprofile-exclude-files=generated/)
 target_link_options(assize_model INTERFACE --coverage)
 
-target_sources(assize PRIVATE write_counters.cpp)
-target_link_options(assize PRIVATE LINKER:--wrap=_exit,--wrap=kill)
+assize_write_counters(assize)
 
 # The linker keeps the first copy of an inline function, which must be one with counters.
 target_link_options(assize BEFORE PRIVATE $<TARGET_OBJECTS:assize_model>)

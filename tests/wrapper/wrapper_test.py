@@ -419,20 +419,42 @@ class Packages(Tree):
         answer = self.run_it("test")
         self.assertEqual(answer.stderr, "assize: installing clang\n" + SAYS_CONFIGURING)
 
-    def test_package_installs_its_tools_builds_the_program_and_prints_only_the_paths(self):
+    def write_package_scripts(self, optimise: str):
+        for name, body in ("build.py", 'echo "$2/assize.whl from $1"'), ("optimise.py", optimise):
+            script = self.tree / "cmake/package" / name
+            script.parent.mkdir(exist_ok=True)
+            script.write_text(f"#!/bin/sh\n{body}\n")
+            script.chmod(0o755)
+
+    def test_package_installs_its_tools_optimises_the_program_and_prints_only_the_paths(self):
         (self.tree / "absent").write_text("patchelf\nclang\n")
         (self.tree / "sudoer").touch()
-        script = self.tree / "cmake/package/build.py"
-        script.parent.mkdir(exist_ok=True)
-        script.write_text('#!/bin/sh\necho "$2/assize.whl"\n')
-        script.chmod(0o755)
-        self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)
-        (self.tree / "changed").touch()
+        self.write_package_scripts("echo optimise >>$TREE/calls; echo noise")
         answer = self.run_it("package")
-        self.assertEqual(answer.stdout, f"{self.tree}/build/packages/assize.whl\n")
-        self.assertEqual(answer.stderr, "assize: installing patchelf\n" + SAYS_BUILDING +
-                         "assize: making the packages in build/packages\n")
+        self.assertEqual(answer.stdout,
+                         f"{self.tree}/build/packages/assize.whl from {self.tree}/build/package\n")
+        self.assertRegex(answer.stderr, "^assize: installing patchelf\nassize: building the program"
+                         " twice .*\nassize: making the packages in build/packages\n$")
+        self.assertEqual(self.calls()[-1], "optimise")
+        self.assertFalse((self.tree / "build/release").exists())
         self.assertEqual(self.run_it("package", "wheel").returncode, USAGE)
+        self.assertEqual(self.run_it("package", "--quick", "wheel").returncode, USAGE)
+
+    def test_no_package_is_made_if_the_optimisation_fails(self):
+        (self.tree / "absent").unlink()
+        self.write_package_scripts("echo the traces differ; exit 70")
+        answer = self.run_it("package")
+        self.assertEqual((answer.returncode, answer.stdout), (70, ""))
+        self.assertIn("the traces differ", answer.stderr)
+
+    def test_a_quick_package_contains_the_program_of_the_release_preset(self):
+        (self.tree / "absent").unlink()
+        self.write_package_scripts("exit 70")
+        answer = self.run_it("package", "--quick")
+        self.assertEqual(answer.stdout,
+                         f"{self.tree}/build/packages/assize.whl from {self.tree}/build/release\n")
+        self.assertEqual(answer.stderr,
+                         SAYS_CONFIGURING + "assize: making the packages in build/packages\n")
 
     def test_what_only_peers_need_is_installed_for_them(self):
         (self.tree / "absent").write_text("maven\n")

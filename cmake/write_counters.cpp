@@ -1,6 +1,6 @@
-// Linked only into the program of the preset `coverage`. gcov writes its counters in exit(), but a
-// worker of a hunt ends by _exit() or by SIGKILL from its parent. The linker's option --wrap sends
-// both calls here, so that the program itself needs no code for coverage.
+// Linked only into a program that has gcov's counters (AssizeProfile.cmake). gcov writes them in
+// exit(), but a worker of a hunt ends by _exit() or by SIGKILL from its parent. The linker's option
+// --wrap sends both calls here, so that the program itself needs no code for the counters.
 
 #include <sys/types.h>
 

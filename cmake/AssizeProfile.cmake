@@ -32,7 +32,7 @@ function(assize_apply_profile program)
   else()
     message(FATAL_ERROR "ASSIZE_PROFILE is '${ASSIZE_PROFILE}', but must be generate or use")
   endif()
-  # g++ 12 reports false positives when it inlines this much. The other presets keep -Werror.
+  # The warnings of g++ depend on what it inlines, so a new profile must not stop the build.
   list(APPEND options -flto -w)
   foreach(target IN LISTS ASSIZE_PROFILED_TARGETS)
     target_compile_options(${target} PRIVATE ${options})

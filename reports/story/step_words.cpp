@@ -200,6 +200,7 @@ constexpr StepWords kStepSentences[] = {
 constexpr std::pair<std::string_view, std::string_view> kRoleSentences[] = {
     {"* without it: UNCLEAN", "The election is unclean, because this broker was not in the ISR."},
     {"* before retention.ms asks for that", "The records are younger than retention.ms."},
+    {"* is in the log, committed", "A read with read_committed receives it too."},
     {"has lost records", "It has lost records."},
     {"before it committed", "It had not committed the offset of that record."},
     {"before it processed the record", "It had not processed that record."},

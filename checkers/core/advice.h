@@ -10,7 +10,7 @@ struct Advice {
     /// The guarantee that the change would have preserved, such as "durability.acked-survives". May
     /// be empty.
     std::string property;
-    /// Where to change the setting, such as "producer-1", "topic orders", "brokers" or
+    /// The owner of the setting, such as "producer-1", "topic orders", "brokers" or
     /// "controllers".
     std::string where;
     std::string key;       // Kafka's name for the setting, such as "acks".

@@ -157,6 +157,8 @@ TEST(AppVerdict, a_loss_after_the_acknowledgement_is_named_as_that_of_the_cluste
     EXPECT_EQ(script.judge(), "violated undecided, 1 lost, 1 by cluster");
     EXPECT_THAT(script.cause(), HasSubstr("the cluster lost its output"));
     EXPECT_EQ(script.least().responsible->party, Party::kApplication);  // It chose acks=1.
+    EXPECT_EQ(script.judged.find(Property::kAckedSurvives)->responsible->party,
+              Party::kApplication);
 }
 
 TEST(AppVerdict, deliveries_into_one_topic_share_its_records) {

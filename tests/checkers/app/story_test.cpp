@@ -47,18 +47,5 @@ TEST(AppStory, lines_of_another_group_than_the_declared_one_are_named) {
                 testing::HasSubstr("it did report records of orders for group billing"));
 }
 
-TEST(AppStory, a_loss_with_acks_one_has_the_same_party_in_both_guarantees) {
-    AppScript script({kOfAccepted});
-    script.accept("a");
-    script.whole(script.begin_send("invoices", "a"), 0, {.acks = 1});
-    script.truncate(1, 1, 0);
-    script.lead(1, 1, 0);
-    script.final_read(0, 0, {});
-    script.complete();
-    script.judge();
-    EXPECT_EQ(script.judged.find(Property::kAckedSurvives)->responsible->party,
-              Party::kApplication);
-}
-
 }  // namespace
 }  // namespace assize::checkers::app

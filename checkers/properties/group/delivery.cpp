@@ -238,7 +238,8 @@ GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunSta
     }
     // Search for skipped records only at the end of the run. Before the final read, we cannot tell
     // whether a record was skipped or is not processed yet.
-    if (!ledger_.is_provisional()) part.skips = find_skips(ledger_, history, part.repeats.offsets);
+    if (!ledger_.is_provisional())
+        part.skips = find_skips(ledger_, history, part.repeats.offsets, run.obstacles());
     // If no owner of the partition ever got a position, the group has no start offset. With
     // auto.offset.reset=earliest, we then count the records as not processed yet, even if the owner
     // has left the group.

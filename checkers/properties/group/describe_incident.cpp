@@ -156,8 +156,7 @@ std::string skip_in_words(const Incident& incident, const Words& words) {
             return fmt::format("the position of {} was set to offset {} ({})", words.other,
                                incident.began_at, to_string(*incident.position_by));
         case CauseKind::kNotProcessed:
-            return fmt::format("{} read {}, and processed only later records", words.one,
-                               words.records);
+            return fmt::format("{} read but never processed {}", words.one, words.records);
         case CauseKind::kTornTransaction:
             return fmt::format(
                 "{} was torn: the offset past {} is committed, and its result "
@@ -201,7 +200,7 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
     if (incident.written) add(incident.written->removed, "the committed offset is gone");
     if (incident.one) add(incident.one->over, role_of_end(incident.kind));
     if (incident.other) add(incident.began, repeated ? "begins before it" : "begins past it");
-    add(incident.again, repeated ? "again" : "a later record");
+    add(incident.again, repeated ? "again" : "the consumer moves on");
     keep_few(steps);
     return steps;
 }

@@ -36,7 +36,7 @@ enum class CauseKind : std::uint8_t {
     kNoOffset,                // There was no committed offset, so auto.offset.reset=latest applied.
     kOutOfRange,              // The position was out of range, so auto.offset.reset=latest applied.
     kPositionMoved,           // The position moved because of a seek or a truncated log.
-    kNotProcessed,            // The records were delivered, but only later records were processed.
+    kNotProcessed,            // The records were delivered, but the application left them out.
     kNotDelivered,            // Only later records were delivered.
     // Causes for pipeline inputs that have two committed results or no committed result.
     kTornTransaction,  // A transaction committed either the result or the offset, but not both.

@@ -28,8 +28,8 @@ struct FirstDelivery {
 class SkippedRecords {
 public:
     SkippedRecords(const state::Ledger& ledger, const GroupPartition& history,
-                   const ProcessedOffsets& processed)
-        : ledger_(ledger), history_(history), processed_(processed) {}
+                   const ProcessedOffsets& processed, const Obstacles& obstacles)
+        : ledger_(ledger), history_(history), processed_(processed), obstacles_(obstacles) {}
 
     Skips search() {
         note_last_stretches();
@@ -208,10 +208,24 @@ private:
         }
         if (!given) return found.first < stretch.end;
         const auto& later = highest_[stretch.read_span_index];
-        if (!later || later->offset < found.first) return false;
+        found.again = later && later->offset >= found.first ? later->event
+                                                            : given_up_at(found.first, stretch);
+        if (found.again == kNoEvent) return false;
         found.kind = CauseKind::kNotProcessed;
-        found.again = later->event;
         return true;
+    }
+
+    /// Returns the event at which the application decided to skip the record at `offset`, or
+    /// kNoEvent. If the record is the last one in its partition, nothing else shows that the group
+    /// has moved on.
+    sim::EventId given_up_at(std::int64_t offset, const Stretch& stretch) const {
+        for (const auto& [event, failed] : obstacles_.abandoned_records) {
+            if (failed.reaction == model::PoisonPolicy::kSkip && event > stretch.began &&
+                failed.offset == offset && failed.group == ledger_.group_name(history_.group) &&
+                failed.partition == ledger_.partition_name(history_.partition))
+                return event;
+        }
+        return kNoEvent;
     }
 
     void explain(Incident& found, const Stretch& next, const std::optional<FirstDelivery>& given) {
@@ -299,6 +313,7 @@ private:
     const state::Ledger& ledger_;
     const GroupPartition& history_;
     const ProcessedOffsets& processed_;
+    const Obstacles& obstacles_;
     const ReadSpan* const final_read_ = ledger_.read_spans().final_of(history_.partition);
     Skips found_;
     /// The skips found so far. The key consists of the last period of reading that started at or
@@ -327,8 +342,8 @@ bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
 }
 
 Skips find_skips(const state::Ledger& ledger, const GroupPartition& history,
-                 const ProcessedOffsets& processed) {
-    return SkippedRecords(ledger, history, processed).search();
+                 const ProcessedOffsets& processed, const Obstacles& obstacles) {
+    return SkippedRecords(ledger, history, processed, obstacles).search();
 }
 
 }  // namespace assize::checkers

@@ -5,6 +5,7 @@
 
 #include "checkers/properties/group/duplicates.h"
 #include "checkers/properties/group/incident.h"
+#include "checkers/properties/obstacles.h"
 #include "checkers/state/group_positions.h"
 
 namespace assize::checkers {
@@ -29,6 +30,6 @@ bool had_read(const state::Ledger& ledger, const state::CommitRequest& request,
 /// next consumer started after the record.
 /// Requires: The history must outlive the result.
 Skips find_skips(const state::Ledger& ledger, const GroupPartition& history,
-                 const ProcessedOffsets& processed);
+                 const ProcessedOffsets& processed, const Obstacles& obstacles);
 
 }  // namespace assize::checkers

@@ -497,9 +497,8 @@ TEST(GroupDelivery, a_record_that_was_delivered_and_not_processed_is_skipped) {
     script.poll("consumer-1", 0, 4);
     script.process("consumer-1", 0, 1);
     script.process("consumer-1", 2, 4);
-    EXPECT_EQ(
-        cause_of(script.end(4)),
-        "1 not_processed: consumer-1 read offset 1 of orders-0, and processed only later records");
+    EXPECT_EQ(cause_of(script.end(4)),
+              "1 not_processed: consumer-1 read but never processed offset 1 of orders-0");
     EXPECT_EQ(script.status(kAtLeastOnce), "violated*");
 }
 

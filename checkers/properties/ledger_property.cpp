@@ -7,6 +7,28 @@ namespace assize::checkers {
 using state::Ledger;
 using state::SendRef;
 
+namespace {
+
+/// Returns the election that permanently lost the record at `offset`, which the leader `without`
+/// did not have. Another broker may have led after it and committed the record. In that case, the
+/// record is lost only when the broker without it leads again. The log end does not reveal that
+/// election, because this broker has written another record at the offset.
+sim::EventId lasting_election(const state::Logs::Partition& log, const Leadership& without,
+                              const state::WrittenBatch& batch, std::int64_t offset) {
+    bool is_back = false;
+    for (const Leadership& each : log.leaderships()) {
+        if (each.epoch <= without.epoch) continue;
+        if (each.leader != without.leader) {
+            is_back |= each.event < batch.committed && each.log_end.value() > offset;
+        } else if (is_back && each.event > batch.committed) {
+            return each.event;
+        }
+    }
+    return without.event;
+}
+
+}  // namespace
+
 bool saw_records(const Ledger& ledger) {
     return !ledger.logs().written().empty() || ledger.read_spans().delivered() > 0;
 }
@@ -98,19 +120,8 @@ sim::EventId removal_of(const Ledger& ledger, const state::RecordLocation& locat
         if (each.event > present) break;
     }
     sim::EventId elected = without ? without->event : state::kNoEvent;
-    // Another broker may then have led and committed the record. In that case, the record is lost
-    // only when the broker without it leads again. The log end does not reveal that election,
-    // because this broker has written another record at the offset.
-    bool is_back = false;
-    for (const Leadership& each : log.leaderships()) {
-        if (!without || batch.survives || each.epoch <= without->epoch) continue;
-        if (each.leader != without->leader) {
-            is_back |= each.event < batch.committed && each.log_end.value() > location.offset;
-        } else if (is_back && each.event > batch.committed) {
-            elected = each.event;
-            break;
-        }
-    }
+    if (without && !batch.survives)
+        elected = lasting_election(log, *without, batch, location.offset);
     // The old leader may append the batch after the election, if it does not yet know that it has
     // been replaced. In that case, we return the event of the append instead of the election.
     if (elected != state::kNoEvent) elected = std::max(elected, batch.written);

@@ -78,7 +78,7 @@ constexpr FaultWords kFaultSentences[] = {
     {"replace * with *", "injected error", "a fault will replace $1 with the error $2"},
     {"disk of * is full", "full disk", "the disk of $1 is full(for)"},
     {"disk of *: * of *: rots bit", "disk fault",
-     "the disk of $1 flips a bit in the files $3 during a $2"},
+     "the disk of $1 flips a bit in the files $3 during one $2"},
     {"disk of *: * of *: lies", "disk fault",
      "the disk of $1 confirms each $2 of the files $3 without storing the data(for)"},
     {"disk of *: * of *: slow by *", "slow disk",
@@ -87,7 +87,7 @@ constexpr FaultWords kFaultSentences[] = {
      "the disk of $1 hangs at each $2 of the files $3(for)"},
     {"disk of *: * of *: misdirects", "disk fault",
      "the disk of $1 writes data of the files $3 to the wrong place(for)"},
-    {"disk of *: * of *: *", "disk fault", "on the disk of $1, a $2 of the files $3 $4(for)"},
+    {"disk of *: * of *: *", "disk fault", "on the disk of $1, the $2 of the files $3 $4(for)"},
     {"set the clock of * back *", "clock jump", "the clock of $1 jumps back by $2"},
     {"set the clock of * forward *", "clock jump", "the clock of $1 jumps forward by $2"},
     {"let the clock of * drift by *", "clock drift", "the clock of $1 starts to drift by $2"},
@@ -213,7 +213,6 @@ std::string fault_sentence(const StoryEvents& events, const StoryEvents::Fault& 
         fault.ended ? " for " + time_between(events, fault.began, *fault.ended) : " from now on");
     sentence = as_sentence(with_matches(sentence, matches));
     replace_each(sentence, "the files * ", "any file ");
-    replace_each(sentence, " a open ", " an open ");
     mark_leader(sentence, events, fault);
     return sentence + (fault.stops_targets ? restart_of(events, fault) : "");
 }

@@ -82,8 +82,8 @@ private:
 void tell(PropertyVerdict& verdict, const Ledger& ledger, const Regress& found) {
     const std::string& group = ledger.group_name(found.group);
     const std::string& partition = ledger.partition_name(found.partition);
-    verdict.summary = fmt::format("the committed offset of group {} for {} went back from {} to {}",
-                                  group, partition, found.before->offset, found.after->offset);
+    verdict.summary =
+        describe_moved_offset(group, partition, found.before->offset, found.after->offset);
     verdict.expected = fmt::format("an offset of at least {}", found.before->offset);
     verdict.observed =
         fmt::format("{} in generation {}", found.after->offset, found.after->generation);
@@ -112,6 +112,12 @@ bool got_from(const ReadSpan& read_span, std::int64_t offset, sim::EventId after
 }
 
 }  // namespace
+
+std::string describe_moved_offset(std::string_view group, std::string_view partition,
+                                  std::int64_t from, std::optional<std::int64_t> to) {
+    return fmt::format("the committed offset of group {} for {} {} from {} to {}", group, partition,
+                       to > from ? "jumped" : "went back", from, to ? std::to_string(*to) : "none");
+}
 
 bool was_set_back(const Ledger& ledger, const CommitRequest* higher, const CommitRequest& request,
                   std::uint32_t partition) {

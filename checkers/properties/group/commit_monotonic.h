@@ -1,6 +1,9 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
+#include <string>
+#include <string_view>
 #include <vector>
 
 #include "checkers/properties/property.h"
@@ -27,5 +30,9 @@ bool was_set_back(const state::Ledger& ledger, const state::CommitRequest* highe
 /// position.
 std::vector<Regress> find_regressions(const RunState& run);
 Violation violation_of(const Regress& found, const state::Ledger& ledger);
+/// Returns a sentence about a committed offset that changed wrongly. `to` is std::nullopt if the
+/// group no longer has a committed offset.
+std::string describe_moved_offset(std::string_view group, std::string_view partition,
+                                  std::int64_t from, std::optional<std::int64_t> to);
 
 }  // namespace assize::checkers

@@ -4,7 +4,6 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/commit_monotonic.h"
-#include "sim/numbers.h"
 
 namespace assize::checkers {
 
@@ -60,7 +59,7 @@ public:
         if (!answer.offset) {
             const sim::Duration age = answer.at - acknowledged->began_at;
             if (age >= run_.setup().cluster.offsets_retention) return;
-            return add(Property::kOffsetsSurvive, *acknowledged, "none", answer.event);
+            return add(Property::kOffsetsSurvive, *acknowledged, std::nullopt, answer.event);
         }
         for (const auto& [event, reset] : run_.obstacles().resets) {
             if (acknowledged->began < event && event < answer.event && reset.to == answer.offset &&
@@ -80,28 +79,26 @@ public:
         if (source && !(source->ok() && source->ended < acknowledged->began)) {
             return check_decrease(*acknowledged, *source, answer.event);
         }
-        add(Property::kOffsetsSurvive, *acknowledged, std::to_string(*answer.offset), answer.event);
+        add(Property::kOffsetsSurvive, *acknowledged, answer.offset, answer.event);
     }
 
 private:
     void check_decrease(const CommitRequest& before, const CommitRequest& after, sim::EventId at) {
         if (after.offset >= before.offset) return;
-        add(Property::kCommitMonotonic, before, std::to_string(after.offset), at);
+        add(Property::kCommitMonotonic, before, after.offset, at);
     }
 
-    void add(Property property, const CommitRequest& before, const std::string& after,
+    void add(Property property, const CommitRequest& before, std::optional<std::int64_t> after,
              sim::EventId at) {
         if (property != findings_.property) return;
         const Scope scope{.partition = run_.ledger().partition_name(partition_),
                           .offsets = Range::of(before.offset - 1),
                           .group = run_.ledger().group_name(group_)};
         auto describe = [scope, &before, after, at](PropertyVerdict& verdict) {
-            const bool is_ahead = sim::parse_number<std::int64_t>(after) > before.offset;
-            verdict.summary = fmt::format(
-                "the committed offset of group {} for {} {} from {} to {}", scope.group,
-                scope.partition, is_ahead ? "jumped" : "went back", before.offset, after);
+            verdict.summary =
+                describe_moved_offset(scope.group, scope.partition, before.offset, after);
             verdict.expected = fmt::format("offset {}, which was acknowledged", before.offset);
-            verdict.observed = after;
+            verdict.observed = after ? std::to_string(*after) : "none";
             verdict.witness = {{before.ended, fmt::format("{} is committed", before.offset)},
                                {at, "violated here"}};
             keep_few(verdict.witness);

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "checkers/core/witness.h"
+#include "checkers/properties/group/commit_monotonic.h"
 #include "checkers/properties/group/offsets_seen.h"
 #include "checkers/properties/white_box_property.h"
 
@@ -31,9 +32,7 @@ const CommittedOffset* missed_by(const std::optional<std::int64_t>& fetched,
 void tell(PropertyVerdict& verdict, std::string_view group, std::string_view partition,
           std::string_view coordinator, const std::optional<std::int64_t>& fetched,
           const CommittedOffset& committed, sim::EventId event) {
-    verdict.summary = fmt::format("the committed offset of group {} for {} {} from {} to {}", group,
-                                  partition, fetched > committed.offset ? "jumped" : "went back",
-                                  committed.offset, fetched ? std::to_string(*fetched) : "none");
+    verdict.summary = describe_moved_offset(group, partition, committed.offset, fetched);
     verdict.expected = fmt::format("offset {}, which was acknowledged", committed.offset);
     verdict.observed = fmt::format("{} returned {}", coordinator, in_words(fetched));
     verdict.witness = {{committed.written, fmt::format("{} is committed", committed.offset)},

@@ -256,7 +256,10 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     sufficient_causes_->finish(impact_collector_.client_errors(), findings_);
     WithoutNodes without_nodes(run_, contract_, attribution_);
     for (Findings& each : findings_) {
-        if (!setup_.sees_nodes) without_nodes.discard_unfounded(each);
+        if (!setup_.sees_nodes) {
+            without_nodes.discard_unfounded(each);
+            without_nodes.question_final_read(each);
+        }
         name_refusals(each, run_);
     }
     observe_causes(findings_);

@@ -11,6 +11,28 @@
 
 namespace assize::checkers {
 
+namespace {
+
+/// Returns true if `scope` starts with a transactional record whose producer saw no commit, and if
+/// the consumer or group of the scope reads with read_committed.
+bool may_be_hidden_rightly(const Scope& scope, const RunState& run) {
+    const auto hides_aborted = [&](const ConsumerSetup& each) {
+        return each.reads_committed && (each.name == scope.client ||
+                                        (each.membership && each.membership->group == scope.group));
+    };
+    const state::Ledger& ledger = run.ledger();
+    const std::uint32_t partition = ledger.find_partition(scope.partition);
+    if (partition >= ledger.record_index().partitions() || scope.offsets.begin < 0 ||
+        std::ranges::none_of(run.setup().consumers, hides_aborted))
+        return false;
+    const auto row = ledger.record_index().offsets(partition).find(scope.offsets.begin);
+    if (!row || row->seen_fate != state::TransactionFate::kCommitted) return false;
+    const std::uint32_t number = ledger.sends().at(row->send).transaction;
+    return !ledger.transactions().all()[number].is_told(state::Transaction::End::kCommit);
+}
+
+}  // namespace
+
 bool is_inside_node(const sim::Event& event, const RunState& run) {
     const bool is_shown = event.as<model::MessageSent>() || event.as<model::MessageReceived>() ||
                           event.as<model::PartitionChanged>() || event.as<model::TopicDeleted>() ||
@@ -43,6 +65,19 @@ void WithoutNodes::discard_unfounded(Findings& findings) const {
     });
     findings.violations = std::move(founded);
     findings.long_searches.clear();
+}
+
+void WithoutNodes::question_final_read(Findings& findings) const {
+    constexpr Anomalies kSkips{Anomaly::kPollSkip, Anomaly::kSkippedProcessing};
+    for (Violation& each : findings.violations) {
+        if (!kSkips.contains(each.anomaly) || !may_be_hidden_rightly(each.scope, run_)) continue;
+        each.describe = [describe = each.describe](PropertyVerdict& verdict) {
+            describe(verdict);
+            verdict.summary +=
+                ". The consumer may be right, because the producer never saw this transaction "
+                "commit. In that case, a broker returned aborted records to the final read";
+        };
+    }
 }
 
 Anomalies WithoutNodes::unexplained_in(const Findings& findings) const {

@@ -32,6 +32,10 @@ public:
     /// torn transactions that wrote to such a topic.
     void discard_unfounded(Findings& findings) const;
 
+    /// Adds the other possible explanation to each skip of a record that only the final read shows
+    /// as committed: the consumer may be right, and the final read may have got an aborted record.
+    void question_final_read(Findings& findings) const;
+
     /// Returns the scenario's expected results that can be checked with the clients' events alone.
     /// A scenario may expect a caveat (a known cause of violations) that only the nodes' events
     /// would reveal. The clients then see only the violations, but not their cause. The result

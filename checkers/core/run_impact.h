@@ -45,6 +45,9 @@ struct ImpactTotal {
     std::string group = {};
 };
 
+/// The value of ImpactTotal::what for aborted reads that only atomicity.transaction can show.
+inline constexpr std::string_view kAbortedButRead = "aborted transactions";
+
 /// The sends that failed with one particular error.
 struct FailedSends {
     std::string error;  // Kafka's name for the error.
@@ -185,6 +188,8 @@ struct ClientOutage {
     /// explains the outage.
     std::optional<OutageKind> kind = std::nullopt;
     bool resumes = true;  // False if the client made no progress afterwards.
+    /// True if the client spent most of the outage on one request, until request.timeout.ms passed.
+    bool request_timed_out = false;
 
     sim::Duration length() const { return span.length(); }
 };

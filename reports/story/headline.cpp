@@ -43,9 +43,10 @@ constexpr ImpactWords kImpactWords[] = {
 };
 
 const ImpactWords& words_of_impact(const ImpactTotal& impact) {
+    std::string_view property = impact.property;
+    if (impact.what == checkers::kAbortedButRead) property = "isolation.read-committed";
     return *std::ranges::find_if(kImpactWords, [&](const ImpactWords& each) {
-        return each.impact == impact.impact &&
-               (each.property.empty() || each.property == impact.property);
+        return each.impact == impact.impact && (each.property.empty() || each.property == property);
     });
 }
 

@@ -125,11 +125,14 @@ private:
     }
 
     void add_failed_sends() {
+        // A real producer can also fail a send in its own buffer, which the cluster never sees.
+        const std::string seen = verdict_.clients ? " that reached the cluster" : "";
         if (impact_.failed.empty() && impact_.unanswered == 0 && impact_.sent > 0)
-            add("no send failed");
+            add("no send" + seen + " failed");
         for (const checkers::FailedSends& each : impact_.failed) {
             add(fmt::format("{} of {} failed with {}{}", grouped(each.records),
-                            count_of(impact_.sent, "send"), each.error, only_cause(each.error)));
+                            count_of(impact_.sent, "send") + seen, each.error,
+                            only_cause(each.error)));
             if (each.in_log == 0) continue;
             append(fmt::format("the log nevertheless contains {} of these records",
                                grouped(each.in_log)));

@@ -59,8 +59,9 @@ class KafkaFeaturesTest(unittest.TestCase):
         self.assertIn("was reported as aborted, but its records are read with read_committed",
                       results["atomicity.transaction"]["summary"])
         self.assertEqual(results["isolation.read-committed"]["status"], "undecided")
-        self.assertIn("A read with read_committed receives it too",
-                      (self.folder / "out/latest/report.html").read_text())
+        report = (self.folder / "out/latest/report.html").read_text()
+        self.assertIn("ABORTED READ", report)
+        self.assertIn("A read with read_committed receives it too", report)
         (self.folder / "control.toml").write_text(scenario.read_text().replace("[3, 2]", "[2]"))
         self.assize(0, "run", "control.toml", "--on=kafka:4.4.0")
 

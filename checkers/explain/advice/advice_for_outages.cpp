@@ -163,7 +163,7 @@ void add_request_timeout(std::vector<Advice>& advice, const RunConfig& setup,
                          const ClientOutage& wait) {
     const ProducerSetup* producer = setup.producer(wait.client);
     if (!producer || producer->request_timeout <= kShortTimeout || wait.length() <= kShortTimeout ||
-        wait.cause.find("until request.timeout.ms=") == std::string::npos)
+        !wait.request_timed_out)
         return;
     advice.push_back({"", producer->name, "request.timeout.ms",
                       ValueText(producer->request_timeout).text, ValueText(kShortTimeout).text,

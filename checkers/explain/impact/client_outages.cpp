@@ -222,7 +222,8 @@ private:
                                      is_partial ? " for a part of that time" : "", most->cause);
             const std::string timeout =
                 request_timeout_of(wait.client, wait, most->longest.to + kNoticedWait);
-            if (!timeout.empty() && !client.is_reader) wait.cause += "; " + timeout;
+            wait.request_timed_out = !timeout.empty() && !client.is_reader;
+            if (wait.request_timed_out) wait.cause += "; " + timeout;
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
         } else if (is_deleted(wait)) {
@@ -232,6 +233,7 @@ private:
             for (const std::string& name : client.processes) {
                 if (timeout.empty()) timeout = request_timeout_of(name, wait, wait.span.from);
             }
+            wait.request_timed_out = !timeout.empty();
             wait.cause = timeout.empty() ? std::string(kWaitWithoutState) + faults.during(wait.span)
                                          : timeout + "," + faults.during(wait.span);
         }
@@ -253,6 +255,7 @@ private:
             const bool is_first = told.size() == 1;
             if (is_own && is_first && (!wait.kind || each.kind == ObstacleKind::kPoisonRecord)) {
                 wait.kind.reset();
+                wait.request_timed_out = false;
                 wait.cause = each.cause;
             } else {
                 wait.cause += (is_first ? ". In addition, " : ". ") + each.cause;

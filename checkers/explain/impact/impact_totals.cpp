@@ -102,10 +102,14 @@ private:
     }
 
     void find_torn() {
+        const std::int64_t broken = violations_of(verdict_, Property::kAtomicity);
+        const bool are_aborted =
+            broken == exposure_of(verdict_, Property::kAtomicity, "aborted_but_read");
         add({.impact = Impact::kTorn,
-             .records = violations_of(verdict_, Property::kAtomicity),
-             .of = exposure_of(verdict_, Property::kAtomicity, "transactions"),
-             .what = "transactions",
+             .records = broken,
+             .of = are_aborted ? broken + exposure_of(verdict_, Property::kAtomicity, "aborted")
+                               : exposure_of(verdict_, Property::kAtomicity, "transactions"),
+             .what = are_aborted ? std::string(kAbortedButRead) : "transactions",
              .property = std::string(to_string(Property::kAtomicity))});
         const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
         if (!isolation || !isolation->has_violation()) return;

@@ -69,6 +69,13 @@ bool is_broken_without_offsets(const Transaction& transaction, TransactionTally 
     return breach_of(transaction, tally).has_value();
 }
 
+/// Returns true if clients saw only that records of an aborted transaction were read as committed.
+/// They cannot tell a wrong marker from a broker that returns aborted records.
+bool is_aborted_read(const BrokenTransaction& broken, const Ledger& ledger) {
+    return !ledger.sees_nodes() && broken.tally.committed > 0 &&
+           ledger.transactions().all()[broken.number].is_told(Transaction::End::kAbort);
+}
+
 Scope scope_of_broken(const BrokenTransaction& broken, const Ledger& ledger) {
     const Transaction& transaction = ledger.transactions().all()[broken.number];
     const TransactionTally& tally = broken.tally;
@@ -96,11 +103,8 @@ public:
                                              ledger_.transactions().producer_name(transaction_));
         verdict_.subjects.push_back({"transaction", ledger_.word(transaction_.id),
                                      transaction_.producer_epoch, transaction_.producer_epoch + 1});
-        // Clients cannot tell a wrong marker from a broker that returns aborted records.
-        const bool is_aborted_read = !ledger_.sees_nodes() && broken_.tally.committed > 0 &&
-                                     transaction_.is_told(Transaction::End::kAbort);
         verdict_.summary =
-            is_aborted_read
+            is_aborted_read(broken_, ledger_)
                 ? name + " was reported as aborted, but its records are read with read_committed"
                 : fmt::format("{}{}", name, in_words(broken_.breach));
         verdict_.expected = fmt::format("all or nothing of {} (producer id {}, epoch {})", name,
@@ -204,6 +208,7 @@ Findings check_atomicity(const RunState& run) {
         const auto breach = breach_of(ledger.transactions().all()[number], tally);
         if (!breach) continue;
         const BrokenTransaction broken{number, tally, *breach};
+        if (is_aborted_read(broken, ledger)) findings.exposure["aborted_but_read"] += 1;
         findings.violations.push_back(
             {.anomaly = Anomaly::kTornTransaction,
              .scope = scope_of_broken(broken, ledger),

@@ -28,6 +28,16 @@ TEST(SeenByClients, is_one_sentence_when_nothing_went_wrong) {
     EXPECT_THAT(seen({.sent = 1205, .acknowledged = 1205}), ElementsAre("No send failed."));
 }
 
+TEST(SeenByClients, says_that_it_counts_only_the_requests_of_real_producers) {
+    checkers::Verdict verdict{.properties = {}, .run_impact = {.sent = 9}};
+    verdict.clients.emplace();
+    EXPECT_THAT(seen_by_clients(verdict, ""),
+                ElementsAre("No send that reached the cluster failed."));
+    verdict.run_impact.failed = {{"INVALID_RECORD", 5}};
+    EXPECT_THAT(seen_by_clients(verdict, ""),
+                ElementsAre("5 of 9 sends that reached the cluster failed with INVALID_RECORD."));
+}
+
 TEST(SeenByClients, names_the_errors_of_sends_and_the_records_that_were_written_nevertheless) {
     EXPECT_THAT(seen({.sent = 9, .unanswered = 1, .failed = {{"REQUEST_TIMED_OUT", 5, 2}}}),
                 ElementsAre("5 of 9 sends failed with REQUEST_TIMED_OUT. The log nevertheless "

@@ -202,5 +202,52 @@ TEST(TransactionsCloseTest, closing_a_reopened_transaction_is_not_promised_witho
     EXPECT_EQ(script.status(Property::kTransactionsClose), "violated");
 }
 
+// --- Without the events of nodes.
+
+/// The final read with read_committed receives a transaction that consumer-1 has left out.
+class DisputedTransaction : public TransactionScript {
+public:
+    DisputedTransaction(bool is_commit, model::TransactionOutcome outcome)
+        : TransactionScript(setup()) {
+        assign("consumer-1", 0);
+        begin(1);
+        put(0, 0);
+        end(is_commit, outcome);
+        begin(2);
+        put(1, 2);
+        end(true);
+        read("consumer-1", {{2, 1}});
+        final_read(0, 4, {{0, 0}, {2, 1}});
+        assign(kCommittedReader, 0);
+        read(kCommittedReader, {{0, 0}, {2, 1}});
+    }
+
+private:
+    static RunConfig setup() {
+        RunConfig made = transactional();
+        made.sees_nodes = false;
+        made.consumers.push_back({.name = std::string(kCommittedReader), .reads_committed = true});
+        return made;
+    }
+};
+
+TEST(ReadCommittedTest, a_skip_is_certain_only_if_the_producer_saw_the_commit) {
+    using enum model::TransactionOutcome;
+    for (const auto outcome : {kDone, kUnknown}) {
+        DisputedTransaction script(true, outcome);
+        EXPECT_EQ(script.status(Property::kAtLeastOnce), "violated*");
+        const std::string& summary = script.verdict(Property::kAtLeastOnce).summary;
+        EXPECT_EQ(summary.find("The consumer may be right") != summary.npos, outcome == kUnknown)
+            << summary;
+    }
+}
+
+TEST(ReadCommittedTest, an_aborted_transaction_in_the_final_read_counts_as_an_aborted_read) {
+    DisputedTransaction script(false, model::TransactionOutcome::kDone);
+    const ImpactTotal& worst = script.finish().run_impact.impacts.at(0);
+    EXPECT_EQ(worst.what, kAbortedButRead);
+    EXPECT_EQ(worst.of, 1);
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -94,7 +94,7 @@ struct KnownRemedy {
     };
     /// The condition for proposing the change. For example, kLess means that the current value must
     /// be less than the proposed value.
-    enum class If : std::uint8_t { kOther, kLess, kMore };
+    enum class If : std::uint8_t { kOther, kLess, kMore, kZero };
     unsigned harms;
     Of of;
     std::string_view key;
@@ -111,7 +111,8 @@ using RemedyIf = KnownRemedy::If;
 /// The known fixes, cheapest first: container and client settings, cluster settings, more hardware,
 /// and finally an fsync after every write. The fixes for timeouts restore Kafka's defaults.
 ///
-/// An entry with prevents::kNothing is listed only because other entries require it.
+/// An entry with prevents::kNothing is listed only because other entries require it. These
+/// entries then do not require any later entry with the same key.
 ///
 /// The fsync for topics is marked prevents::kAll, although an fsync does not prevent outages. The
 /// reason is that a fix for an outage may lose data unless the fsync is added too.
@@ -133,6 +134,7 @@ constexpr KnownRemedy kKnownRemedies[] = {
      RemedyIf::kOther, "true", "acks max.in.flight.requests.per.connection retries"},
     {prevents::kNothing, RemedyOf::kProducers, "max.in.flight.requests.per.connection",
      RemedyIf::kMore, "5"},
+    {prevents::kNothing, RemedyOf::kProducers, "retries", RemedyIf::kZero, "2147483647"},
     {prevents::kWriteOutage, RemedyOf::kProducers, "retries", RemedyIf::kLess, "2147483647"},
     {prevents::kSkips, RemedyOf::kConsumers, Client::kAutoOffsetStore, RemedyIf::kOther, "false"},
     {prevents::kSkips, RemedyOf::kConsumers, "auto.offset.reset", RemedyIf::kOther, "earliest"},
@@ -181,6 +183,7 @@ void propose_change(Candidate& candidate, const KnownRemedy& remedy, Change chan
     const std::int64_t present = whole_number_in(change.present);
     const std::int64_t proposed = whole_number_in(change.proposed);
     if (change.present.empty() || change.present == change.proposed ||
+        (remedy.when == RemedyIf::kZero && present != 0) ||
         (remedy.when == RemedyIf::kLess && present > proposed) ||
         (remedy.when == RemedyIf::kMore && present < proposed)) {
         return;
@@ -309,6 +312,7 @@ void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
                 needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
             if (needed.key != key || is_needless) continue;
             propose_with_needs(candidate, needed, deployment, topics, proposed);
+            if (needed.harms == prevents::kNothing) break;
         }
     }
 }

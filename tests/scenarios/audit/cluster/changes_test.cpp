@@ -55,6 +55,17 @@ TEST(Changes, idempotence_brings_the_settings_that_it_needs) {
               "enable.idempotence=true acks=all max.in.flight.requests.per.connection=5");
 }
 
+TEST(Changes, idempotence_changes_the_retries_only_if_there_are_none) {
+    const auto fix_with = [](const char* retries) {
+        Deployment deployment = sound_brokers();
+        deployment.clients = {
+            {Scope::kProducer, 0, {{"enable.idempotence", "false"}, {"retries", retries}}}};
+        return candidates_in_words(deployment, Harm::kReordered).front();
+    };
+    EXPECT_EQ(fix_with("3"), "enable.idempotence=true");
+    EXPECT_EQ(fix_with("0"), "enable.idempotence=true retries=2147483647");
+}
+
 TEST(Changes, only_the_topics_of_harmed_groups_are_changed) {
     Deployment deployment = sound_brokers(6, {"a", "b", "c"});
     deployment.topics = {{"x", 1, 1}, {"y", 1, 1}, {"z", 1, 2}, {"near", 1, 3, {{1, 4, 2}}}};

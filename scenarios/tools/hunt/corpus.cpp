@@ -193,7 +193,8 @@ ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses)
         has(CorpusStatus::kFixed)) {
         return ExitCode::kViolated;
     }
-    return has(CorpusStatus::kStale) ? ExitCode::kBadInput : ExitCode::kHeld;
+    if (has(CorpusStatus::kStale)) return ExitCode::kBadInput;
+    return has(CorpusStatus::kUndecided) ? ExitCode::kUndecided : ExitCode::kHeld;
 }
 
 reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
@@ -340,6 +341,7 @@ std::string_view to_string(CorpusStatus corpus_status) {
         case CorpusStatus::kFailsAgain: return "fails again";
         case CorpusStatus::kFailsAnew: return "fails in another way";
         case CorpusStatus::kStale: return "stale";
+        case CorpusStatus::kUndecided: return "undecided";
     }
     return "";
 }
@@ -348,6 +350,7 @@ CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& ou
     if (!corpus_entry.error.empty() || outcome.ending == Outcome::Ending::kNoVerdict)
         return CorpusStatus::kStale;
     const bool fails = !outcome.failures.empty();
+    if (!fails && outcome.ending != Outcome::Ending::kHeld) return CorpusStatus::kUndecided;
     if (!corpus_entry.is_open())
         return fails ? CorpusStatus::kFailsAgain : CorpusStatus::kStillHolds;
     if (!fails) return CorpusStatus::kFixed;

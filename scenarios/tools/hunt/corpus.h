@@ -71,6 +71,7 @@ enum class CorpusStatus : std::uint8_t {
     kFailsAgain,  // The failure is marked as fixed, but the plan fails again, in any way.
     kFailsAnew,   // The failure is not marked as fixed, and the plan now fails in a different way.
     kStale,       // The run has no verdict, because the plan does not fit this version of Assize.
+    kUndecided,   // The run has no failure, but did not pass either. For example, it hit a limit.
 };
 std::string_view to_string(CorpusStatus corpus_status);
 

@@ -111,6 +111,17 @@ TEST_F(Corpus, compares_an_outcome_with_what_was_recorded) {
     EXPECT_EQ(corpus_status_of(kept, same), CorpusStatus::kFailsAgain);
 }
 
+TEST_F(Corpus, does_not_take_a_run_that_proves_nothing_for_a_fix) {
+    using enum Outcome::Ending;
+    keep_lost();
+    CorpusEntry kept = only();
+    for (const bool is_fixed : {false, true}) {
+        kept.is_marked_fixed = is_fixed;
+        for (const auto ending : {kUndecided, kOverLimit, kIdleFault, kNothingRan})
+            EXPECT_EQ(corpus_status_of(kept, {.ending = ending}), CorpusStatus::kUndecided);
+    }
+}
+
 TEST(PlanComment, names_the_needed_faults_and_their_times) {
     Shrunk shrunk{.plan = small_plan(), .failure = kLost, .tries = 50};
     shrunk.plan.faults = {fault_at(2_s, fault::Crash{"broker-1"})};

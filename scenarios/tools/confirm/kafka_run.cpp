@@ -56,7 +56,7 @@ std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, 
 void add_comparison(std::vector<std::string>& hints, const SavedRun& model, const SavedRun& run) {
     for (std::string& each : differences(model.log, run.log)) hints.push_back(std::move(each));
     for (const std::string& note : run.summary.notes) {
-        if (std::ranges::count(model.summary.notes, note) + !sim::contains(hints, note))
+        if (!sim::contains(model.summary.notes, note) && !sim::contains(hints, note))
             hints.push_back(note);
     }
 }

@@ -149,6 +149,14 @@ class Confirm(WithStandIn):
                          r"attempt-1 1 A fault had no effect: .* fault 1 \(message\) never fired")
         self.assertIn("; in 1 a fault had no effect", answer.stdout)
 
+    def test_a_note_that_both_runs_have_is_no_difference(self):
+        never = AT_HEARTBEAT.replace("BrokerHeartbeat", "DeleteTopics") + "optional = true\n"
+        answer = self.confirm(self.plan(DUPLICATE + never), "--json", code=SHOWN)
+        (attempt,) = json.loads(answer.stdout)["attempts"]
+        verdict = self.written(attempt["run"] + "/verdict.json").read_text("utf-8")
+        self.assertIn("never began", verdict)
+        self.assertNotIn("never began", " ".join(attempt["hints"]))
+
     def test_a_control_run_with_the_anomaly_is_a_warning(self):
         answer = self.confirm(self.plan(CRASH + WIPE), code=SHOWN)
         self.assertIn("The control run shows the anomaly too.", " ".join(answer.stdout.split()))

@@ -129,6 +129,14 @@ class Activity(ServeTest):
         self.assertEqual(server.stop()["clients"]["ids"], dict(zip(names, ids)))
         self.assertIn(names[2] + "/0", assize("log", server.run).stdout)
 
+    def test_a_client_never_gets_the_name_of_a_node(self):
+        server = self.serve(self.scenario())
+        ids = ["broker-1", "zookeeper-1"]
+        with Client(server.ports[0]) as client:
+            for each in ids:
+                client.ask(request(0, 3, produce(batch(b"x"))[17:], each.encode()))
+        self.assertEqual(server.stop()["clients"]["ids"], {f"client-{each}": each for each in ids})
+
 
 if __name__ == "__main__":
     unittest.main()

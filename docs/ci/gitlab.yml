@@ -80,6 +80,7 @@ application:
       --summary out/summary.md -- /usr/bin/python3 app.py
 
 # Every night, four machines run new seeds for an hour. Assize reads the shard from CI_NODE_INDEX.
+# A hunt uses consecutive seeds, so the zeros keep the seeds of two pipelines apart.
 night:
   extends: .assize
   rules:
@@ -87,7 +88,8 @@ night:
   parallel: 4
   timeout: 2h
   script:
-    - assize hunt kafka/scenarios/*.toml --seed "$CI_PIPELINE_ID" --budget 1h --corpus kafka/corpus
+    - assize hunt kafka/scenarios/*.toml --seed "${CI_PIPELINE_ID}000000" --budget 1h
+      --corpus kafka/corpus
       --new-to "out/part-$CI_NODE_INDEX/corpus" --out "out/part-$CI_NODE_INDEX"
 
 # This job merges the four shards into one report. It fails if one of the shards failed.

@@ -74,7 +74,7 @@ class Server(Cluster):
         return os.pread(file, os.fstat(file).st_size, 0).decode(errors="replace")
 
     def stop(self) -> int:
-        """Ends the session, and returns its exit code: the worst of its clusters."""
+        """Ends the session, and returns its exit code, which covers all of its clusters."""
         with self._process:
             self._process.terminate()
             try:

@@ -7,6 +7,8 @@ assize_script_test(each_guard_has_an_invariant SCRIPT guards_test.py LABEL house
 if(CMAKE_UNITY_BUILD AND CMAKE_EXPORT_COMPILE_COMMANDS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   assize_script_test(clang_accepts_the_program SCRIPT clang_syntax.py LABEL house_slow ARGUMENTS
                      "${PROJECT_BINARY_DIR}")
+  # The cost makes ctest start this long test early. At the end, it would leave other cores idle.
+  set_tests_properties(clang_accepts_the_program PROPERTIES COST 300)
 endif()
 
 # All headers of the libraries. Also the sources of sim/, which is the base of all others.

@@ -1,9 +1,10 @@
 #pragma once
 
+#include <initializer_list>
+
 namespace assize::scenarios {
 
-/// Exit codes for scripts and CI. The meaning of a number never changes. If several codes apply,
-/// they take precedence in this order: kInternal, kNonDeterminism, kCrashed, kViolated, kUndecided.
+/// Exit codes for scripts and CI. The meaning of a number never changes.
 enum class ExitCode : int {
     kHeld = 0,            // All promised guarantees held, or the command succeeded.
     kViolated = 1,        // A promised guarantee was violated, or an expectation was not met.
@@ -17,5 +18,14 @@ enum class ExitCode : int {
     kCannotWrite = 74,    // A file could not be written. The message names the file.
     kInterrupted = 130,   // Stopped by the user. Partial results are written.
 };
+
+/// Returns the code that takes precedence if both apply.
+constexpr ExitCode worse_of(ExitCode one, ExitCode other) {
+    using enum ExitCode;
+    for (const ExitCode each : {kInternal, kNonDeterminism, kCrashed, kViolated}) {
+        if (one == each || other == each) return each;
+    }
+    return one > other ? one : other;
+}
 
 }  // namespace assize::scenarios

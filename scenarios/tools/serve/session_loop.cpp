@@ -162,8 +162,8 @@ ExitCode SessionLoop::serve_all() {
     ExitCode worst = ExitCode::kHeld;
     do {
         const auto judged = serve_cluster();
-        if (!judged) return worst == ExitCode::kViolated ? worst : judged.error();
-        if (worst == ExitCode::kHeld || *judged == ExitCode::kViolated) worst = *judged;
+        if (!judged) return worse_of(worst, judged.error());
+        worst = worse_of(worst, *judged);
     } while (source_.is_resetting());
     return with_command(worst);
 }

@@ -399,12 +399,10 @@ sim::Result<void, std::string> write_sweep(const std::filesystem::path& folder,
 
 ExitCode exit_code_of_sweep(const Sweep& sweep) {
     if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
-    std::set<ExitCode> codes;
-    for (const SweepRun& run : sweep.runs) codes.insert(exit_code_of(run.outcome->ending));
-    for (const ExitCode worst : {ExitCode::kInternal, ExitCode::kCrashed, ExitCode::kViolated}) {
-        if (codes.contains(worst)) return worst;
-    }
-    return *codes.rbegin();
+    ExitCode worst = ExitCode::kHeld;
+    for (const SweepRun& run : sweep.runs)
+        worst = worse_of(worst, exit_code_of(run.outcome->ending));
+    return worst;
 }
 
 }  // namespace

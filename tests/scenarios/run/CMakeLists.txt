@@ -4,6 +4,7 @@ assize_test(
   SOURCES
   config_notes_test.cpp
   event_runs_test.cpp
+  exit_code_test.cpp
   fault_test.cpp
   folded_keys_test.cpp
   healing_test.cpp

@@ -197,17 +197,24 @@ ExitCode exit_code_of_statuses(const std::vector<CorpusStatus>& corpus_statuses)
     return has(CorpusStatus::kUndecided) ? ExitCode::kUndecided : ExitCode::kHeld;
 }
 
+reports::Document statuses_headline(const std::vector<CorpusStatus>& corpus_statuses,
+                                    bool updates) {
+    using enum reports::Tone;
+    const auto changed = std::ranges::count_if(corpus_statuses, [&](CorpusStatus each) {
+        return exit_code_of_statuses({each}) != ExitCode::kHeld &&
+               !(updates && each == CorpusStatus::kFixed);
+    });
+    if (changed == 0) return {kGood, "PASSED", "every plan in the corpus had its expected result"};
+    const std::string plans = fmt::format("{} of {} plans", changed, corpus_statuses.size());
+    if (changed == std::ranges::count(corpus_statuses, CorpusStatus::kUndecided))
+        return {kUnsure, "UNDECIDED", plans + " neither passed nor failed"};
+    return {kBad, "FAILED", plans + " had an unexpected result"};
+}
+
 reports::Document statuses_document(const std::vector<CorpusEntry>& corpus,
                                     const std::vector<CorpusStatus>& corpus_statuses,
                                     const CorpusOptions& options) {
-    const auto changed = std::ranges::count_if(corpus_statuses, [&](CorpusStatus each) {
-        return exit_code_of_statuses({each}) != ExitCode::kHeld &&
-               !(options.update && each == CorpusStatus::kFixed);
-    });
-    reports::Document document(
-        changed > 0 ? reports::Tone::kBad : reports::Tone::kGood, changed > 0 ? "FAILED" : "PASSED",
-        changed > 0 ? fmt::format("{} of {} plans had an unexpected result", changed, corpus.size())
-                    : "every plan in the corpus had its expected result");
+    reports::Document document = statuses_headline(corpus_statuses, options.update);
     for (const CorpusStatus status : std::set(corpus_statuses.begin(), corpus_statuses.end())) {
         document.heading(std::string(to_string(status)) +
                          (status == CorpusStatus::kStale

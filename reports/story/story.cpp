@@ -176,6 +176,9 @@ void add_workaround(Sentences& all, const checkers::Verdict& verdict,
         return caveat.workaround.find(each.key + "=" + each.proposed) != std::string_view::npos;
     };
     if (caveat.workaround.empty() || std::ranges::any_of(verdict.advice, is_repeated)) return;
+    for (const std::string& each : all) {
+        if (each.find(caveat.workaround) != each.npos) return;
+    }
     const bool is_bug = caveat.kind == checkers::CaveatKind::kKafkaBug;
     all.insert(is_bug ? all.begin() : all.end(), as_sentence(caveat.workaround));
 }

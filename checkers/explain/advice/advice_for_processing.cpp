@@ -2,6 +2,7 @@
 #include <array>
 
 #include "checkers/explain/advice/advice_row.h"
+#include "checkers/properties/group/incident.h"
 
 namespace assize::checkers::advice_rules {
 
@@ -37,13 +38,15 @@ bool has_group_cause(const Situation& run, std::string_view kind) {
 
 enum class SkippedBy : bool { kOffsetReset, kCommit };
 
-/// Returns true if the group skipped records in the given way.
+/// Returns true if the group skipped records in the given way. A record that the application left
+/// out does not count, because no setting prevents that.
 bool has_skipped(const Situation& run, const std::string& group, SkippedBy way) {
     const auto& groups = run.verdict.groups;
     const auto found = std::ranges::find(groups, group, &GroupSummary::group);
     return found != groups.end() && std::ranges::any_of(found->causes, [&](const GroupCause& each) {
                const bool is_reset = each.kind == "no_offset" || each.kind == "out_of_range";
                return each.anomaly == GroupAnomaly::kSkipped &&
+                      each.kind != to_string(CauseKind::kNotProcessed) &&
                       is_reset == (way == SkippedBy::kOffsetReset);
            });
 }

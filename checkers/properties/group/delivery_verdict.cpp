@@ -86,6 +86,8 @@ Violation violation_of(const Incident& incident, const RunState& run) {
     scope.group = ledger.group_name(incident.group);
     const bool is_repeated = incident.anomaly == GroupAnomaly::kRepeated;
     std::string own_cause = is_repeated ? fate_of_commit(incident, scope.group, run) : "";
+    if (incident.kind == CauseKind::kNotProcessed)
+        own_cause = "the application moved past a record that it had not processed";
     return {.anomaly = is_repeated ? Anomaly::kRepeatedProcessing : Anomaly::kSkippedProcessing,
             .scope = std::move(scope),
             .at = time_of(incident, run),

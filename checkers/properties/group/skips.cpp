@@ -147,6 +147,10 @@ private:
                        .send = row.send,
                        .one = given ? given->read_span : stretch.read_span};
         if (given) found.processed = given->event;
+        // If the application gave up on the record, a later commit or rebalance is not the cause.
+        Incident given_up = found;
+        given_up.kind = CauseKind::kNotProcessed;
+        given_up.again = given_up_at(offset, stretch);
         const Stretch* next = after(last, offset);
         if (next) explain(found, *next, given);
         if (history_.undecided.contains(offset) ||
@@ -158,7 +162,7 @@ private:
             found_.behind += 1;
             return;
         }
-        add(found, last);
+        add(given_up.again == kNoEvent ? found : given_up, last);
     }
 
     /// Handles a record before the position at which the group started. The record counts as

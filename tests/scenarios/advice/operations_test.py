@@ -121,6 +121,18 @@ class Operations(unittest.TestCase):
         topics = [each["topic"] for each in self.events("send_invoked")]
         self.assertEqual(topics.count("dead-letters"), 1)
 
+    def test_a_skipped_poison_record_is_the_cause_however_the_group_commits(self):
+        poison = ('{ at = "5s", '
+                  'poison = { group = "billing", partition = "orders-0", policy = "skip" } }')
+        restart = '{ at = "8s", shut_down = "consumer-1", for = "1s" }'
+        for commit in "after", "before", "auto":
+            for faults in f"fault=[{poison}]", f"fault=[{poison}, {restart}]":
+                report = self.report("poison_crash_loop", faults, f"consumer.0.commit={commit}",
+                                     "expect={}")
+                self.assertRegex(report, "^SKIPPED.*: the application (could not|moved past)")
+                self.assertEqual(report.count("to a dead-letter topic"), 1, report)
+                self.assertNotIn("Cost:", report)  # No change of a setting would help.
+
     def test_wrong_input_is_rejected_with_what_was_expected(self):
         for name, setting, message in [
             ("dns_outage", "fault.0.dns=slow", "needs 'by'"),

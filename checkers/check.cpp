@@ -56,11 +56,7 @@ void name_refusals(Findings& findings, const RunState& run) {
             const auto why = run.access_refusals().why_refused(consumer.name, run.processes(),
                                                                run.healing().ended_at);
             if (group != doubt.scope.group || !why) continue;
-            doubt.describe = [describe = doubt.describe,
-                              cause = "; " + *why](PropertyVerdict& verdict) {
-                describe(verdict);
-                verdict.summary += cause;
-            };
+            doubt.append_to_summary("; " + *why);
             break;
         }
     }

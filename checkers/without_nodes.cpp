@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
@@ -48,19 +47,8 @@ void WithoutNodes::discard_unfounded(Findings& findings) const {
     if (needs_nodes(findings.property)) findings = {.property = findings.property};
     const auto& deleted = run_.partition_history().deleted_topics();
     if (deleted.empty() || category_of(findings.property) == PropertyCategory::kLiveness) return;
-    // A torn transaction names no partition, so its records show whether it used a deleted topic.
-    const state::Ledger& ledger = run_.ledger();
-    std::set<std::int64_t> unfounded;
-    ledger.sends().for_each([&](state::SendRef ref) {
-        const state::Send send = ledger.sends().at(ref);
-        if (send.transaction != state::kNoNumber && deleted.contains(ledger.word(send.topic)))
-            unfounded.insert(send.transaction);
-    });
     std::vector<Violation> founded;
     findings.for_each_violation([&](const Violation& each) {
-        if (each.anomaly == Anomaly::kTornTransaction &&
-            unfounded.contains(each.scope.transactions.begin))
-            return;
         if (!deleted.contains(topic_of(each.scope.partition))) founded.push_back(each);
     });
     findings.violations = std::move(founded);
@@ -71,12 +59,9 @@ void WithoutNodes::question_final_read(Findings& findings) const {
     constexpr Anomalies kSkips{Anomaly::kPollSkip, Anomaly::kSkippedProcessing};
     for (Violation& each : findings.violations) {
         if (!kSkips.contains(each.anomaly) || !may_be_hidden_rightly(each.scope, run_)) continue;
-        each.describe = [describe = each.describe](PropertyVerdict& verdict) {
-            describe(verdict);
-            verdict.summary +=
-                ". The consumer may be right, because the producer never saw this transaction "
-                "commit. In that case, a broker returned aborted records to the final read";
-        };
+        each.append_to_summary(
+            ". The consumer may be right, because the producer never saw this transaction "
+            "commit. In that case, a broker returned aborted records to the final read");
     }
 }
 

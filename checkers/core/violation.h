@@ -130,6 +130,14 @@ struct Violation {
     /// verdict normally explains why Kafka does not give it. If the violation happened for a
     /// different reason, the verdict shows this text instead.
     std::string own_cause = {};
+
+    /// Makes `describe` add `text` to the end of the summary.
+    void append_to_summary(const std::string& text) {
+        describe = [before = describe, text](PropertyVerdict& verdict) {
+            before(verdict);
+            verdict.summary += text;
+        };
+    }
 };
 
 }  // namespace assize::checkers

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -74,6 +75,20 @@ bool is_broken_without_offsets(const Transaction& transaction, TransactionTally 
 bool is_aborted_read(const BrokenTransaction& broken, const Ledger& ledger) {
     return !ledger.sees_nodes() && broken.tally.committed > 0 &&
            ledger.transactions().all()[broken.number].is_told(Transaction::End::kAbort);
+}
+
+/// Returns the numbers of the transactions that clients alone cannot check, because they wrote to a
+/// topic that was deleted.
+std::set<std::uint32_t> uncheckable_transactions(const RunState& run) {
+    const Ledger& ledger = run.ledger();
+    const auto& deleted = run.partition_history().deleted_topics();
+    std::set<std::uint32_t> numbers;
+    if (ledger.sees_nodes() || deleted.empty()) return numbers;
+    ledger.sends().for_each([&](SendRef ref) {
+        const state::Send send = ledger.sends().at(ref);
+        if (deleted.contains(ledger.word(send.topic))) numbers.insert(send.transaction);
+    });
+    return numbers;
 }
 
 Scope scope_of_broken(const BrokenTransaction& broken, const Ledger& ledger) {
@@ -201,12 +216,13 @@ Findings check_atomicity(const RunState& run) {
         tally_transactions(ledger, [&](SendRef send) { return is_abandoned_send(send, run); });
     Findings findings{.property = Property::kAtomicity, .was_tested = !tallies.empty()};
     findings.exposure = {{"transactions", std::ssize(tallies)}, {"committed", 0}, {"aborted", 0}};
+    const std::set<std::uint32_t> uncheckable = uncheckable_transactions(run);
     for (std::uint32_t number = 0; number < tallies.size(); ++number) {
         const TransactionTally& tally = tallies[number];
         findings.exposure["committed"] += tally.is_committed() ? 1 : 0;
         findings.exposure["aborted"] += tally.is_aborted() ? 1 : 0;
         const auto breach = breach_of(ledger.transactions().all()[number], tally);
-        if (!breach) continue;
+        if (!breach || uncheckable.contains(number)) continue;
         const BrokenTransaction broken{number, tally, *breach};
         if (is_aborted_read(broken, ledger)) findings.exposure["aborted_but_read"] += 1;
         findings.violations.push_back(

@@ -249,5 +249,13 @@ TEST(ReadCommittedTest, an_aborted_transaction_in_the_final_read_counts_as_an_ab
     EXPECT_EQ(worst.of, 1);
 }
 
+TEST(ReadCommittedTest, a_transaction_in_a_deleted_topic_does_not_count_as_an_aborted_read) {
+    DisputedTransaction script(false, model::TransactionOutcome::kDone);
+    script.tell("controller-1", model::TopicDeleted{1, 1, 9, "orders", ""}, {});
+    const PropertyVerdict& atomicity = script.verdict(Property::kAtomicity);
+    EXPECT_FALSE(atomicity.has_violation());
+    EXPECT_FALSE(atomicity.exposure.contains("aborted_but_read"));
+}
+
 }  // namespace
 }  // namespace assize::checkers

@@ -129,9 +129,9 @@ class Operations(unittest.TestCase):
             for faults in f"fault=[{poison}]", f"fault=[{poison}, {restart}]":
                 report = self.report("poison_crash_loop", faults, f"consumer.0.commit={commit}",
                                      "expect={}")
-                self.assertRegex(report, "^SKIPPED.*: the application (could not|moved past)")
+                self.assertRegex(report, "^SKIPPED.*[Tt]he application (could not|moved past)")
                 self.assertEqual(report.count("to a dead-letter topic"), 1, report)
-                self.assertNotIn("Cost:", report)  # No change of a setting would help.
+                self.assertEqual(report.count("Cost:"), 1, report)  # No setting would help.
 
     def test_wrong_input_is_rejected_with_what_was_expected(self):
         for name, setting, message in [

@@ -123,6 +123,13 @@ class Shrinking(unittest.TestCase):
         self.assertEqual(verified.returncode, HELD, verified.stderr)
         self.assertEqual(json.loads(verified.stdout)["corpus"][0]["standing"], "still holds")
 
+        # The run of this plan ends while a group is stuck, so it proves nothing.
+        self.assize("run", "poison_crash_loop", "--set", "expect={}", "--out", "stuck")
+        comments = [line for line in kept.read_text().splitlines(True) if line.startswith("#")]
+        kept.write_text("".join(comments) + (self.folder / "stuck/latest/plan.toml").read_text())
+        verified = self.assize("corpus", "verify")
+        self.assertEqual((verified.returncode, verified.stdout.split(":")[0]), (2, "UNDECIDED"))
+
     def test_shrink_says_what_cannot_be_shrunk(self):
         def refused(code, text, *arguments):
             with self.subTest(arguments):

@@ -5,10 +5,12 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/consistency.h"
+#include "checkers/core/property_table.h"
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/transaction_errors.h"
 #include "checkers/explain/sufficiency/sufficient_causes.h"
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/properties/delivery/acked_survives.h"
 #include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/group/single_owner.h"

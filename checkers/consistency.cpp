@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "checkers/core/checker_assert.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/core/checker_assert.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "checkers/core/property_table.h"
+
 namespace assize::checkers {
 
 const PropertyVerdict* Verdict::find(std::string_view name) const {
@@ -22,6 +24,10 @@ std::vector<const CaveatInfo*> Verdict::caveats() const {
     std::ranges::sort(all, {}, &CaveatInfo::id);
     all.erase(std::unique(all.begin(), all.end()), all.end());
     return all;
+}
+
+const PropertyVerdict* Verdict::find(Property property) const {
+    return find(to_string(property));
 }
 
 const PropertyVerdict* Verdict::leading() const {

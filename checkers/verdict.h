@@ -11,7 +11,6 @@
 #include "checkers/core/caveat_info.h"
 #include "checkers/core/clients_summary.h"
 #include "checkers/core/delivery_summary.h"
-#include "checkers/core/property_table.h"
 #include "checkers/core/responsibility.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/core/service_limit.h"
@@ -19,6 +18,8 @@
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+enum class Property : std::uint8_t;  // The enumerators are in core/property_table.h.
 
 /// The result of a run for one guarantee.
 enum class Status : std::uint8_t {
@@ -237,7 +238,7 @@ struct Verdict {
     /// Returns null if no guarantee has this name. The name may come from a file or from the
     /// command line.
     const PropertyVerdict* find(std::string_view name) const;
-    const PropertyVerdict* find(Property property) const { return find(to_string(property)); }
+    const PropertyVerdict* find(Property property) const;
     /// Returns the guarantee that explains the most important result of the run (see Lead). That
     /// result can be a violation, an unmet expectation, or an impact that Kafka allows. Returns
     /// null if there is no such result, or if no guarantee explains it.

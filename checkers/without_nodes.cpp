@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checkers/caveats/catalogue.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "model/planted_bug_list.h"
 #include "sim/containers.h"
 #include "sim/invariant.h"
 

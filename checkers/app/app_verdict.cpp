@@ -12,6 +12,7 @@
 #include "checkers/app/comparison.h"
 #include "checkers/app/order.h"
 #include "checkers/app/story.h"
+#include "checkers/core/property_table.h"
 #include "checkers/explain/impact/impact_totals.h"
 
 namespace assize::checkers::app {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers::app {

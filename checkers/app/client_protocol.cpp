@@ -6,6 +6,7 @@
 #include <map>
 #include <tuple>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers::app {

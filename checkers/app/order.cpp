@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 

@@ -6,6 +6,8 @@
 #include <optional>
 #include <set>
 
+#include "checkers/core/property_table.h"
+
 namespace assize::checkers {
 
 namespace {

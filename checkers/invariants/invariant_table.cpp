@@ -4,6 +4,8 @@
 #include <array>
 #include <cstddef>
 
+#include "checkers/core/property_table.h"
+
 namespace assize::checkers {
 
 // This namespace hides the enumerators from other files in the same translation unit.

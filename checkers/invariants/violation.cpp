@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 std::string to_string(const InvariantViolation& violation) {

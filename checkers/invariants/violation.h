@@ -1,17 +1,20 @@
 #pragma once
 
+#include <cstdint>
 #include <functional>
 #include <string>
 #include <string_view>
 #include <utility>
 #include <vector>
 
-#include "checkers/invariants/invariant_table.h"
+#include "checkers/core/violation.h"
 #include "checkers/verdict.h"
 #include "model/facts.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
+
+enum class Invariant : std::uint8_t;  // The enumerators are in invariant_table.h.
 
 /// A violation of an invariant, with the events that show it.
 struct InvariantViolation {

@@ -5,7 +5,9 @@
 #include <algorithm>
 #include <array>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
+#include "checkers/invariants/invariant_table.h"
 
 namespace assize::checkers {
 

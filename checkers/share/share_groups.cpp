@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "sim/containers.h"
 

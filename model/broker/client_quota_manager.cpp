@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "model/facts/quota.h"
+#include "model/planted_bug_list.h"
 #include "sim/process.h"
 
 namespace assize::model::broker {
@@ -156,6 +157,10 @@ std::int32_t ClientQuotaManager::fetch_bytes_max(const metadata::MetadataImage& 
     const sim::Wide bytes =
         sim::Wide{wire::millionths(quota->value)} * time.nanoseconds() / kQuotaUnit;
     return static_cast<std::int32_t>(std::min<sim::Wide>(bytes, kInt32Max));
+}
+
+bool ClientQuotaManager::keeps_removed_quotas() const {
+    return config_.bug == PlantedBug::kRemovedQuotaStays && !sensors_.empty();
 }
 
 }  // namespace assize::model::broker

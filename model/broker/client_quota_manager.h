@@ -69,9 +69,7 @@ private:
         std::optional<sim::Wide> tokens = std::nullopt;  // In 10^-15 mutations. None: full.
     };
 
-    bool keeps_removed_quotas() const {
-        return config_.bug == PlantedBug::kRemovedQuotaStays && !sensors_.empty();
-    }
+    bool keeps_removed_quotas() const;
     std::optional<Quota> find(const metadata::MetadataImage& image,
                               const rpc::RequestContext& request, std::string_view key) const;
     Sensor& sensor_of(const Quota& quota, rpc::SampledRate::Windows windows,

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/planted_bug_list.h"
 #include "sim/simulation.h"
 
 namespace assize::model::broker {

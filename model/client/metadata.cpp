@@ -4,6 +4,7 @@
 #include <cstddef>
 
 #include "model/client/versions.h"
+#include "model/planted_bug_list.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
 

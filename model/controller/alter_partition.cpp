@@ -7,6 +7,7 @@
 #include "model/controller/leadership_updates.h"
 #include "model/controller/partition_change.h"
 #include "model/metadata/replay.h"
+#include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 
 namespace assize::model::controller {

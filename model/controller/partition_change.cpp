@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/planted_bug_list.h"
+
 namespace assize::model::controller {
 
 using metadata::contains;

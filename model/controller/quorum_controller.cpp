@@ -8,6 +8,7 @@
 #include "model/controller/leadership_updates.h"
 #include "model/delay.h"
 #include "model/facts/controller.h"
+#include "model/planted_bug_list.h"
 #include "sim/host.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"

@@ -7,6 +7,7 @@
 #include "model/delay.h"
 #include "model/log/partition_log.h"
 #include "model/metadata/topic_name.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/record_batch_builder.h"
 #include "model/wire/record_batch_view.h"
 

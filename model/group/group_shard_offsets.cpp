@@ -7,7 +7,7 @@
 
 #include "model/coordinator/java_text.h"
 #include "model/group/group_shard.h"
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/messages/group_metadata_key.h"
 #include "model/wire/topic_entry.h"
 

@@ -7,6 +7,7 @@
 #include "model/log/recovery/checkpoint_files.h"
 #include "model/log/recovery/log_loader.h"
 #include "model/log/wall_clock.h"
+#include "model/planted_bug_list.h"
 #include "sim/simulation.h"
 
 namespace assize::model::log {

@@ -8,6 +8,7 @@
 #include "model/log/partition_log.h"
 #include "model/log/producer_rules.h"
 #include "model/log/wall_clock.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::log {
 

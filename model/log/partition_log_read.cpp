@@ -6,6 +6,7 @@
 #include "model/log/append_rules.h"
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/batch_range.h"
 #include "model/wire/record_batch_layout.h"
 

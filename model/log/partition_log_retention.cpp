@@ -4,6 +4,7 @@
 #include "model/log/log_segment.h"
 #include "model/log/partition_log.h"
 #include "model/log/wall_clock.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::log {
 

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <limits>
 
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/control_batch.h"
 
 namespace assize::model::log {

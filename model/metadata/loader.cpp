@@ -7,6 +7,7 @@
 
 #include "model/facts/metadata.h"
 #include "model/facts/security.h"
+#include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 

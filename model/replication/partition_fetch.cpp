@@ -4,6 +4,7 @@
 #include "model/delay.h"
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
 #include "model/wire/batch_range.h"
 

@@ -3,6 +3,7 @@
 #include "model/facts/replication.h"
 #include "model/log/manager/log_manager.h"
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
 #include "model/wire/batch_range.h"
 

@@ -2,6 +2,7 @@
 
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
 
 namespace assize::model::replication {

@@ -1,6 +1,7 @@
 #include "model/delay.h"
 #include "model/facts/replication.h"
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 #include "model/replication/partition.h"
 
 namespace assize::model::replication {

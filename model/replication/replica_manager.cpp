@@ -2,6 +2,7 @@
 
 #include "model/delay.h"
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 
 namespace assize::model::replication {

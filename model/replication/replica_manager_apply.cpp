@@ -3,6 +3,7 @@
 #include "model/delay.h"
 #include "model/log/partition_log.h"
 #include "model/metadata/topic_name.h"
+#include "model/planted_bug_list.h"
 #include "model/replication/replica_manager.h"
 #include "model/replication/topic_log_config.h"
 #include "sim/invariant.h"

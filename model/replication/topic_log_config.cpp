@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <optional>
 
+#include "model/planted_bug_list.h"
+
 namespace assize::model::replication {
 
 namespace {

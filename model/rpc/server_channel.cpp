@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/planted_bug_list.h"
 #include "model/rpc/tls.h"
 #include "model/wire/frame.h"
 #include "model/wire/messages/sasl_authenticate.h"

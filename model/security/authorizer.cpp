@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "model/planted_bug_list.h"
+
 namespace assize::model::security {
 
 namespace {

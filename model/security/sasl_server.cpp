@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "model/config/words.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::security {
 

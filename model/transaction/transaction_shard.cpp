@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "model/planted_bug_list.h"
 #include "model/wire/topic_entry.h"
 
 namespace assize::model::transaction {
@@ -183,6 +184,10 @@ std::vector<wire::ListTransactionsResponse::TransactionState> TransactionShard::
                           .transaction_state = state});
     }
     return listed;
+}
+
+bool TransactionShard::sends_markers_early() const {
+    return context_.config.bug == PlantedBug::kMarkersBeforeDecision;
 }
 
 }  // namespace assize::model::transaction

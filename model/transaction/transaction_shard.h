@@ -133,6 +133,9 @@ private:
         std::string_view reason;
         AfterTransition after = nullptr;
     };
+
+    /// Returns true if a planted bug sends the markers before the decision is replicated.
+    bool sends_markers_early() const;
     /// Writes the next metadata of an id.
     template <class Response>
     Outcome<Response> write(const std::string& id, Transition transition, Response response);
@@ -194,8 +197,7 @@ TransactionShard::Outcome<Response> TransactionShard::write(const std::string& i
                               .replay = coordinator::Replay::kNo};
     outcome.on_appended = [this, id, from, next](const auto&, Offset at, coordinator::Now) {
         context_.trace.state_changed({id, from, next->to, next->reason, at});
-        const bool is_early = context_.config.bug == PlantedBug::kMarkersBeforeDecision;
-        if (is_early && is_prepared(next->to.state))
+        if (sends_markers_early() && is_prepared(next->to.state))
             context_.send_markers(markers_of(id, next->to));
     };
     outcome.then = [this, id, next](coordinator::WriteResult result, coordinator::Now now) {

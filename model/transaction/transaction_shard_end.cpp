@@ -1,6 +1,7 @@
 // Ends transactions for TransactionShard.
 
 #include "model/facts/transaction.h"
+#include "model/planted_bug_list.h"
 #include "model/transaction/transaction_shard.h"
 
 namespace assize::model::transaction {

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/facts/transaction.h"
+#include "model/planted_bug_list.h"
 #include "model/transaction/transaction_shard.h"
 #include "model/wire/messages/transaction_log_key.h"
 

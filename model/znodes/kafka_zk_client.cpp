@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/facts/zk.h"
+#include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 #include "sim/process.h"
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "checkers/core/property_table.h"
 #include "reports/html/lane_data.h"
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"

@@ -6,6 +6,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "checkers/core/property_table.h"
 #include "reports/json/json_members.h"
 #include "reports/json/json_text.h"
 #include "reports/json/responsibility_json.h"

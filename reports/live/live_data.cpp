@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "reports/html/run_data.h"
 #include "reports/json/json_text.h"
 #include "reports/json/verdict_json.h"

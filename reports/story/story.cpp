@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <tuple>
 
+#include "checkers/core/property_table.h"
 #include "model/facts.h"
 #include "reports/story/caveat_text.h"
 #include "reports/story/run_impact_text.h"

@@ -9,6 +9,7 @@
 
 #include "model/facts.h"
 #include "model/metadata/features.h"
+#include "model/planted_bug_list.h"
 #include "scenarios/generate/random_kinds.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/real_node_facts.h"

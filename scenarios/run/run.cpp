@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "model/facts/trial.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/kafka_release.h"

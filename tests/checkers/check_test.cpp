@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <set>
 
+#include "checkers/core/property_table.h"
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/properties/white_box_property.h"
 #include "tests/checkers/properties/told_trial.h"
 

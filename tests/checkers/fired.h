@@ -9,6 +9,7 @@
 #include <cstdlib>
 #include <string_view>
 
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/invariants/white_box.h"
 #include "checkers/verdict.h"
 

@@ -6,6 +6,7 @@
 #include <string>
 
 #include "model/cluster.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model {
 namespace {

@@ -31,15 +31,15 @@ MAY_INCLUDE = {
     "model": ["model/", "sim/"],
     "checkers": ["checkers/", "sim/trace.h", "sim/invariant.h", *EVENT_TYPES, *STATELESS_HEADERS],
     "reports": [
-        "reports/", "sim/trace.h", "checkers/verdict.h", *EVENT_TYPES,
-        *STATELESS_HEADERS,
+        "reports/", "sim/trace.h", "checkers/verdict.h", "checkers/core/property_table.h",
+        *EVENT_TYPES, *STATELESS_HEADERS,
     ],
     "scenarios": ["sim/", "model/", "checkers/", "reports/", "scenarios/"],
     "tests": ["sim/", "model/", "checkers/", "reports/", "scenarios/", "tests/"],
 }
 
 # Within model/: the subfolders that each subfolder may include, besides its own, types.h,
-# planted_bug.h, delay.h and facts/. Files in model/ itself (cluster.h) may include all of them.
+# planted_bug*.h, delay.h and facts/. Files in model/ itself (cluster.h) may include all of them.
 MODEL_ROOMS = {
     "wire": [],
     "config": ["wire"],
@@ -225,7 +225,8 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
     if room not in MODEL_ROOMS:
         yield Finding(path, 1, f"unknown room model/{room}; say in MODEL_ROOMS what it may include")
         return
-    allowed = [room, "types.h", "planted_bug.h", "delay.h", "facts", "facts.h", *MODEL_ROOMS[room]]
+    allowed = [room, "types.h", "planted_bug.h", "planted_bug_list.h", "delay.h", "facts",
+               "facts.h", *MODEL_ROOMS[room]]
     if path.startswith("model/controller/zookeeper/"):
         allowed += ["rpc", "zookeeper", "znodes"]  # This controller sends requests itself.
     if path.startswith("model/broker/zookeeper/"):

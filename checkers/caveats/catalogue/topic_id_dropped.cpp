@@ -3,6 +3,7 @@
 #include "checkers/caveats/catalogue.h"
 #include "checkers/caveats/matching/stalls.h"
 #include "checkers/core/witness.h"
+#include "checkers/invariants/invariant_table.h"
 
 namespace assize::checkers {
 

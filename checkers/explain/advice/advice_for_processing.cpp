@@ -1,6 +1,7 @@
 #include <algorithm>
 #include <array>
 
+#include "checkers/core/property_table.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/properties/group/incident.h"
 

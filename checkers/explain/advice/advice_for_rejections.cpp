@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <functional>
 
+#include "checkers/core/property_table.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/properties/refusals.h"
 

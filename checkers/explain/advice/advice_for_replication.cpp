@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/explain/impact/impact_collector.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "sim/stable_sort.h"
 

@@ -12,6 +12,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/refusals.h"
 #include "sim/stable_sort.h"

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "checkers/core/field.h"
+#include "checkers/core/property_table.h"
 #include "checkers/explain/sufficiency/sufficient_causes.h"
 
 namespace assize::checkers {

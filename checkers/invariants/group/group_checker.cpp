@@ -7,6 +7,7 @@
 
 #include "checkers/core/field.h"
 #include "checkers/core/witness.h"
+#include "checkers/invariants/invariant_table.h"
 
 namespace assize::checkers {
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <set>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 void OffsetsChecker::on_event(const Events& event) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "checkers/core/witness.h"
+#include "checkers/invariants/invariant_table.h"
 
 namespace assize::checkers {
 

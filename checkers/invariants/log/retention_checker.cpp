@@ -7,6 +7,7 @@
 #include <limits>
 
 #include "checkers/core/witness.h"
+#include "checkers/invariants/invariant_table.h"
 
 namespace assize::checkers {
 

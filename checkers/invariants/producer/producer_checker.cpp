@@ -6,6 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 using namespace model;

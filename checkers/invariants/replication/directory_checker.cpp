@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 using namespace model;

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "checkers/core/witness.h"
+#include "checkers/invariants/invariant_table.h"
 namespace assize::checkers {
 
 void MinIsrChecker::on_event(const Events& event) {

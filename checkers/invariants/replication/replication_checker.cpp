@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 using namespace model;

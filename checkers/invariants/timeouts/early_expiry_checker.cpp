@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 namespace {

@@ -7,6 +7,8 @@
 #include <type_traits>
 #include <utility>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 using namespace model;

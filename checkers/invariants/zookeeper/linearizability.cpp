@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/invariants/zookeeper/zab_checker.h"
 
 namespace assize::checkers {

@@ -4,6 +4,8 @@
 
 #include <utility>
 
+#include "checkers/invariants/invariant_table.h"
+
 namespace assize::checkers {
 
 using namespace model;

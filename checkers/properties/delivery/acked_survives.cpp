@@ -7,6 +7,7 @@
 #include <bit>
 
 #include "checkers/core/checker_assert.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"

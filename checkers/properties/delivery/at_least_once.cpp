@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/unchecked_records.h"

@@ -10,6 +10,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/state/clients/segments.h"
 

@@ -3,6 +3,7 @@
 #include <array>
 #include <cstddef>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/delivery/at_least_once.h"
 #include "checkers/properties/delivery/at_most_once.h"
 #include "checkers/properties/group/delivery.h"

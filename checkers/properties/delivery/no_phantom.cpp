@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/offsets_seen.h"
 #include "checkers/properties/ledger_property.h"

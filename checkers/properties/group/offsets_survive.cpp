@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/group/commit_monotonic.h"
 #include "checkers/properties/group/offsets_seen.h"

@@ -1,5 +1,6 @@
 #include <algorithm>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/ledger_property.h"
 

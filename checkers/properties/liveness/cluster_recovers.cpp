@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "checkers/core/field.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/loss_witness.h"
 

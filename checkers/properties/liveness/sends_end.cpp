@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/refusals.h"
 #include "checkers/properties/unchecked_records.h"

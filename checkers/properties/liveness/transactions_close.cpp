@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "checkers/core/field.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {

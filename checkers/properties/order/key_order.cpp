@@ -6,6 +6,7 @@
 #include <tuple>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/order/producer_order.h"
 #include "checkers/properties/witness_builder.h"
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/clients/segments.h"

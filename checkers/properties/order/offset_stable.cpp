@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 

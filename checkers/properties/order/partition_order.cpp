@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <string>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/clients/segments.h"

@@ -4,6 +4,7 @@
 
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/white_box_property.h"
 

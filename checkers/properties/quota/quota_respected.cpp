@@ -6,6 +6,7 @@
 #include <iterator>
 #include <limits>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/core/event_of.h"
+#include "checkers/core/property_table.h"
 #include "checkers/properties/property.h"
 #include "model/facts.h"
 

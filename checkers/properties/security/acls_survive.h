@@ -3,6 +3,7 @@
 #include <string>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/security/security_property.h"
 
 namespace assize::checkers {

@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/security/security_property.h"
 
 namespace assize::checkers {

@@ -10,6 +10,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/security/security_property.h"
 
 namespace assize::checkers {

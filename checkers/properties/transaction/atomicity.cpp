@@ -8,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "checkers/state/transaction_outcomes.h"

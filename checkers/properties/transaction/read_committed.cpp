@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/witness_builder.h"
 #include "sim/stable_sort.h"

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "model/log/partition_log.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::broker {
 

@@ -1,6 +1,7 @@
 #include "model/client/consumer/committed_positions.h"
 
 #include "model/client/offset_fetch.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::client {
 namespace {

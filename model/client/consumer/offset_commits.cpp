@@ -6,6 +6,7 @@
 
 #include "model/client/consumer/group/group_facts.h"
 #include "model/client/versions.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/topic_entry.h"
 #include "sim/process.h"
 #include "sim/simulation.h"

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 
 namespace assize::model::client {

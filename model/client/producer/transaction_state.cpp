@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "model/client/versions.h"
+#include "model/planted_bug_list.h"
 #include "model/rpc/error.h"
 #include "model/wire/topic_entry.h"
 

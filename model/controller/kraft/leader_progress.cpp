@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 
 namespace assize::model::kraft {

@@ -6,6 +6,7 @@
 #include "model/controller/kraft/subjects.h"
 #include "model/facts/log.h"
 #include "model/log/wall_clock.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::kraft {
 

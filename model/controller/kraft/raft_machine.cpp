@@ -5,6 +5,7 @@
 #include "model/controller/kraft/snapshot_store.h"
 #include "model/controller/kraft/subjects.h"
 #include "model/log/wall_clock.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/control_batch.h"
 #include "model/wire/messages/leader_change_message.h"
 #include "sim/host.h"

@@ -5,6 +5,7 @@
 #include "model/controller/zookeeper/request_batch.h"
 #include "model/controller/zookeeper/state_machines.h"
 #include "model/facts/controller.h"
+#include "model/planted_bug_list.h"
 #include "model/rpc/resolve.h"
 #include "model/wire/messages/leader_and_isr.h"
 #include "model/znodes/paths.h"

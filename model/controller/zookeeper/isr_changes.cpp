@@ -3,6 +3,7 @@
 
 #include "model/controller/zookeeper/events.h"
 #include "model/controller/zookeeper/request_batch.h"
+#include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 
 namespace assize::model::zk_controller {

@@ -8,6 +8,7 @@
 #include "model/delay.h"
 #include "model/facts/controller.h"
 #include "model/facts/zk.h"
+#include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 #include "sim/scope_exit.h"
 #include "sim/simulation.h"

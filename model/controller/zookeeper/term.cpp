@@ -3,6 +3,7 @@
 #include <utility>
 
 #include "model/facts/controller.h"
+#include "model/planted_bug_list.h"
 #include "model/znodes/paths.h"
 #include "sim/simulation.h"
 

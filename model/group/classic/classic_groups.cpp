@@ -1,6 +1,7 @@
 #include "model/group/classic/classic_groups.h"
 
 #include "model/group/assignors/consumer_protocol.h"
+#include "model/planted_bug_list.h"
 #include "sim/invariant.h"
 
 namespace assize::model::group {

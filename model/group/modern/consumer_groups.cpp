@@ -4,6 +4,7 @@
 
 #include "model/config/value.h"
 #include "model/group/modern/topic_pattern.h"
+#include "model/planted_bug_list.h"
 #include "model/types.h"
 
 namespace assize::model::group {

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/planted_bug_list.h"
 #include "model/wire/control_batch.h"
 #include "model/wire/retained_batch.h"
 

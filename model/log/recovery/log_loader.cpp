@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "model/log/recovery/checkpoint_files.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::log {
 

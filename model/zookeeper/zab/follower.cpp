@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "model/planted_bug_list.h"
 #include "sim/network/network.h"
 
 namespace assize::model::zookeeper::zab {

@@ -9,6 +9,7 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/properties/delivery/missing_batches.h"
 #include "checkers/properties/ledger_property.h"

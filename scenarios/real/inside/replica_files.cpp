@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
 #include "model/wire/record_batch.h"

@@ -7,6 +7,8 @@
 #include <functional>
 #include <map>
 
+#include "checkers/core/property_table.h"
+
 namespace assize::scenarios::confirm {
 
 namespace {

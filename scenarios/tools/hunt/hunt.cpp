@@ -6,6 +6,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "scenarios/batch/workers/rank_pool.h"
 #include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/batch/workers/workers.h"

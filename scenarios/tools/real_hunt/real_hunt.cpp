@@ -7,6 +7,7 @@
 #include <memory>
 #include <set>
 
+#include "checkers/core/property_table.h"
 #include "scenarios/batch/differences.h"
 #include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/os/stopwatch.h"

@@ -9,6 +9,7 @@
 #include <string_view>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "model/config/unsupported.h"
 #include "reports/json/verdict_json.h"
 #include "reports/story/headline.h"

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "checkers/app/app_verdict.h"
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 
 namespace assize::checkers::app {

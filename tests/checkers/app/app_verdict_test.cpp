@@ -11,6 +11,7 @@
 #include <utility>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/app/app_script.h"
 
 namespace assize::checkers::app {

@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "sim/disk/facts.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 

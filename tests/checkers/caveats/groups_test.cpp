@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/group/group_script.h"
 
 namespace assize::checkers {

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/told_trial.h"
 #include "tests/checkers/properties/transaction/pipeline_script.h"
 

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/invariants/zookeeper/told_znodes.h"
 #include "tests/checkers/properties/told_trial.h"
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/caveats/trackers/white_box_trackers.h"
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/invariants/white_box.h"
 #include "tests/checkers/fired.h"
 #include "tests/checkers/told_history.h"

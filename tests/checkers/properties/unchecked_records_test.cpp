@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/property.h"
 #include "tests/checkers/properties/told_trial.h"
 

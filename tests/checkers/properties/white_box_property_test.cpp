@@ -5,6 +5,7 @@
 
 #include <functional>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"

@@ -3,6 +3,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/property.h"
 #include "scenarios/run/run.h"
 #include "tests/checkers/state/scoped_packing.h"

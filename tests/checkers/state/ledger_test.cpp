@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "tests/checkers/state/legal_run.h"
 #include "tests/checkers/state/script.h"
 

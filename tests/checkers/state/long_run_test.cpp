@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "tests/checkers/state/script.h"
 
 namespace assize::checkers {

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "sim/random.h"
 #include "tests/checkers/state/scoped_packing.h"
 #include "tests/checkers/state/script.h"

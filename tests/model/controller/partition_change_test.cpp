@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "model/controller/leadership_updates.h"
+#include "model/planted_bug_list.h"
 #include "tests/model/controller/cluster_state.h"
 #include "tests/model/controller/invariants.h"
 

@@ -8,6 +8,7 @@
 #include <string>
 
 #include "model/coordinator/versions.h"
+#include "model/planted_bug_list.h"
 #include "tests/model/replication/replication_world.h"
 
 // A shard on a partition with two replicas.

@@ -3,7 +3,7 @@
 #include <memory>
 #include <optional>
 
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "tests/model/group/consumers.h"
 
 // Each planted bug has its described effect; the same steps without it have Kafka's result.

@@ -11,7 +11,7 @@
 #include <optional>
 #include <string>
 
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "tests/model/group/shard_world.h"
 
 namespace assize::model::group {

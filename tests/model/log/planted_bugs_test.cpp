@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "tests/model/log/log_world.h"
 #include "tests/model/log/transactional_verbs.h"
 

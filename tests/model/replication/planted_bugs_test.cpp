@@ -1,7 +1,7 @@
 #include <gtest/gtest.h>
 
 #include "model/log/partition_log.h"
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/batch_range.h"
 #include "tests/model/replication/replication_world.h"
 

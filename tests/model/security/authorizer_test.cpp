@@ -8,6 +8,8 @@
 #include <utility>
 #include <vector>
 
+#include "model/planted_bug_list.h"
+
 namespace assize::model::security {
 namespace {
 

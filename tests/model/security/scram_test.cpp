@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "model/planted_bug_list.h"
 #include "model/security/sasl_server.h"
 
 namespace assize::model::security {

@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "model/planted_bug_list.h"
 #include "tests/model/transaction/coordinator_world.h"
 #include "tests/transcript.h"
 

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/planted_bug_list.h"
+
 namespace assize::scenarios {
 
 namespace {

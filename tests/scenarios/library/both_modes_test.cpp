@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/verdict.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"

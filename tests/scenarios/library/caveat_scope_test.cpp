@@ -20,6 +20,8 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
+#include "model/planted_bug_list.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"

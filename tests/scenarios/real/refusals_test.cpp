@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "model/planted_bug_list.h"
 #include "scenarios/generate/plan_of.h"
 #include "tests/scenarios/library/library_file.h"
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "checkers/check.h"
+#include "checkers/core/property_table.h"
 #include "reports/json/verdict_json.h"
 #include "reports/outline/outline_recorder.h"
 #include "reports/trace/trace_reader.h"

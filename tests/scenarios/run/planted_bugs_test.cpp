@@ -4,8 +4,6 @@
 //
 // With $ASSIZE_SEEDS=30 it tries so many seeds, and prints those that catch each planted bug.
 
-#include "model/planted_bug.h"
-
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>
@@ -22,6 +20,7 @@
 #include <vector>
 
 #include "checkers/core/property_table.h"
+#include "model/planted_bug_list.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "model/group/assignors/consumer_protocol.h"
+#include "model/planted_bug_list.h"
 
 namespace assize::model::client {
 namespace {

@@ -7,6 +7,7 @@
 #include <cstdio>
 
 #include "checkers/caveat_list.h"
+#include "checkers/core/property_table.h"
 
 namespace assize::scenarios::audit {
 

@@ -9,6 +9,7 @@
 #include <map>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/cores.h"
 #include "scenarios/plan/quantity_text.h"

@@ -8,6 +8,7 @@
 #include <numeric>
 #include <string>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/state/script.h"
 
 namespace assize::checkers {

@@ -6,6 +6,7 @@
 #include <string>
 #include <utility>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/told_trial.h"
 
 namespace assize::checkers {

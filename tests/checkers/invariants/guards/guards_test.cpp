@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "checkers/invariants/invariant_table.h"
 #include "tests/checkers/invariants/told.h"
 
 namespace assize::checkers {

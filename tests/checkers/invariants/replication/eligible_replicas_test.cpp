@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "checkers/core/property_table.h"
+#include "checkers/invariants/invariant_table.h"
 #include "sim/facts.h"
 #include "tests/checkers/properties/told_trial.h"
 

@@ -5,6 +5,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "checkers/core/property_table.h"
 #include "checkers/invariants/replication/loss_oracle.h"
 #include "tests/checkers/properties/told_trial.h"
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/invariants/transaction/transaction_checker.h"
 #include "tests/checkers/invariants/told.h"
 

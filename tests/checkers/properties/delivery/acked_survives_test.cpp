@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "checkers/properties/ledger_property.h"
 #include "tests/checkers/properties/told_trial.h"
 

@@ -4,6 +4,7 @@
 
 #include <string_view>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/state/script.h"
 
 namespace assize::checkers {

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "checkers/core/offsets_topic.h"
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/group/group_script.h"
 
 namespace assize::checkers {

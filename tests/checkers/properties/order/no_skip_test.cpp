@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/state/script.h"
 
 namespace assize::checkers {

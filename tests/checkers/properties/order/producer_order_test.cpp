@@ -4,6 +4,7 @@
 
 #include <cstdint>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/state/script.h"
 
 namespace assize::checkers {

@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 
 namespace assize::checkers {

@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "checkers/state/clients/provenance.h"
 #include "tests/checkers/properties/transaction/pipeline_script.h"
 #include "tests/checkers/state/legal_pipeline.h"

@@ -1,5 +1,6 @@
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
 
 namespace assize::checkers {

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "model/client/consumer.h"
+#include "model/planted_bug_list.h"
 #include "sim/trace.h"
 #include "tests/model/client/fake_coordinator.h"
 

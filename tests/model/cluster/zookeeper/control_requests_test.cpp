@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "model/planted_bug_list.h"
 #include "model/wire/messages/leader_and_isr.h"
 #include "model/wire/messages/stop_replica.h"
 #include "model/wire/messages/update_metadata.h"

@@ -5,6 +5,8 @@
 
 #include <algorithm>
 
+#include "model/planted_bug_list.h"
+
 namespace assize::model::kraft {
 namespace {
 

@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "checkers/invariants/invariant_table.h"
 #include "checkers/invariants/kraft/kraft_checker.h"
 #include "checkers/invariants/violation.h"
 #include "sim/trace.h"

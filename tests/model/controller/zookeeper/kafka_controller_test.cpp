@@ -6,6 +6,7 @@
 
 #include "model/facts/zk.h"
 #include "model/facts/zookeeper.h"
+#include "model/planted_bug_list.h"
 #include "model/wire/messages/alter_partition.h"
 #include "model/znodes/kafka_zk_client.h"
 #include "model/znodes/paths.h"

@@ -6,6 +6,7 @@
 #include <map>
 #include <ostream>
 
+#include "model/planted_bug_list.h"
 #include "tests/model/log/cleaner/clean_all.h"
 #include "tests/model/log/log_world.h"
 

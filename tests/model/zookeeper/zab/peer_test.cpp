@@ -7,6 +7,7 @@
 #include <algorithm>
 #include <set>
 
+#include "model/planted_bug_list.h"
 #include "sim/network/rules/corruption.h"
 #include "tests/model/zookeeper/zab/ensemble.h"
 

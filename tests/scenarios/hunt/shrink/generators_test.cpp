@@ -5,6 +5,7 @@
 #include <functional>
 #include <string>
 
+#include "model/planted_bug_list.h"
 #include "scenarios/batch/shrink/candidates.h"
 #include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/workers/run_plans.h"

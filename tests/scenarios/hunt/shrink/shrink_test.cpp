@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <variant>
 
+#include "model/planted_bug_list.h"
 #include "scenarios/batch/attempt.h"
 #include "scenarios/batch/shrink/ordinary.h"
 #include "scenarios/batch/shrink/removal.h"

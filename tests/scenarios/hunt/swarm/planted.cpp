@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "model/planted_bug_list.h"
 #include "scenarios/batch/workers/run_plans.h"
 #include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"

@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <optional>
 
-#include "model/planted_bug.h"
+#include "model/planted_bug_list.h"
 #include "scenarios/batch/outcome.h"
 #include "scenarios/plan/plan.h"
 

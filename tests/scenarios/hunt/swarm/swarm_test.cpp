@@ -17,6 +17,7 @@
 #include <tuple>
 #include <vector>
 
+#include "model/planted_bug_list.h"
 #include "scenarios/batch/attempt.h"
 #include "scenarios/batch/shrink/shrink.h"
 #include "scenarios/format/plan_file.h"

@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "checkers/core/property_table.h"
 #include "model/wire/record_batch.h"
 
 namespace assize::scenarios::real {

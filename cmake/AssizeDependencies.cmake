@@ -6,36 +6,41 @@ function(assize_record_dependency name required found)
   set_property(GLOBAL APPEND PROPERTY ASSIZE_DEPENDENCIES "${name}|${required}|${found}")
 endfunction()
 
+# Finds the CMake configuration of a package in the version `oldest` or newer, and records it.
+# find_package() does not get the version, because many packages then reject their newer releases.
+macro(assize_find_library name package oldest)
+  find_package(${package} CONFIG REQUIRED ${ARGN})
+  if("${${package}_VERSION}" VERSION_LESS "${oldest}")
+    message(FATAL_ERROR "Assize needs ${name} ${oldest} or newer, not ${${package}_VERSION}.")
+  endif()
+  assize_record_dependency("${name}" ${oldest} "${${package}_VERSION}")
+endmacro()
+
 # Linked statically: fiber switches call Boost.Context, and each call through the shared library
 # takes three times as long (docs/adr/0002).
-set(Boost_USE_STATIC_LIBS ON)
-find_package(Boost 1.74 CONFIG REQUIRED COMPONENTS fiber context)
-assize_record_dependency("Boost" 1.74 "${Boost_VERSION}")
+option(Boost_USE_STATIC_LIBS "Link Boost statically" ON)
+assize_find_library("Boost" Boost 1.74 COMPONENTS fiber context)
 
-find_package(fmt 9.1 CONFIG REQUIRED)
-assize_record_dependency("fmt" 9.1 "${fmt_VERSION}")
+assize_find_library("fmt" fmt 9.1)
 
-find_package(nlohmann_json 3.11 CONFIG REQUIRED)
-assize_record_dependency("nlohmann-json" 3.11 "${nlohmann_json_VERSION}")
+assize_find_library("nlohmann-json" nlohmann_json 3.11)
 
-find_package(tl-expected 1.0 CONFIG REQUIRED)
-assize_record_dependency("tl-expected" 1.0 "${tl-expected_VERSION}")
+assize_find_library("tl-expected" tl-expected 1.0)
 
-find_package(CLI11 2.1 CONFIG REQUIRED)
-assize_record_dependency("CLI11" 2.1 "${CLI11_VERSION}")
+assize_find_library("CLI11" CLI11 2.1)
 
-find_package(tomlplusplus 3.3 CONFIG REQUIRED)
-assize_record_dependency("toml++" 3.3 "${tomlplusplus_VERSION}")
+assize_find_library("toml++" tomlplusplus 3.3)
 
-find_package(pugixml 1.11 CONFIG REQUIRED)
-assize_record_dependency("pugixml" 1.11 "${pugixml_VERSION}")
+assize_find_library("pugixml" pugixml 1.11)
 
 # Only its core, for the text format of metrics.
 find_package(prometheus-cpp MODULE REQUIRED)
 assize_record_dependency("prometheus-cpp" "" "")
 
-find_package(yaml-cpp 0.7 CONFIG REQUIRED)
-assize_record_dependency("yaml-cpp" 0.7 "${yaml-cpp_VERSION}")
+assize_find_library("yaml-cpp" yaml-cpp 0.7)
+if(NOT TARGET yaml-cpp::yaml-cpp)  # The target has had this name since version 0.8.
+  add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
+endif()
 
 # Reads a live cluster for `assize audit`, and is the real client of `assize bench serve`.
 find_package(rdkafka REQUIRED)
@@ -49,11 +54,9 @@ assize_record_dependency("cpp-httplib" 0.11 "${httplib_VERSION}")
 find_path(utfcpp_INCLUDE_DIR utf8cpp/utf8.h REQUIRED)
 assize_record_dependency("utfcpp" "" "")
 
-find_package(simdjson 3.0 CONFIG REQUIRED)
-assize_record_dependency("simdjson" 3.0 "${simdjson_VERSION}")
+assize_find_library("simdjson" simdjson 3.0)
 
-find_package(zstd 1.5 CONFIG REQUIRED)
-assize_record_dependency("zstd" 1.5 "${zstd_VERSION}")
+assize_find_library("zstd" zstd 1.5)
 
 find_package(xxhash 0.8 REQUIRED)
 assize_record_dependency("xxHash" 0.8 "${xxhash_VERSION}")
@@ -64,8 +67,7 @@ assize_record_dependency("zlib" 1.2.11 "${ZLIB_VERSION_STRING}")
 find_package(lz4 1.9 REQUIRED)
 assize_record_dependency("lz4" 1.9 "${lz4_VERSION}")
 
-find_package(Snappy 1.1.8 CONFIG REQUIRED)
-assize_record_dependency("snappy" 1.1.8 "${Snappy_VERSION}")
+assize_find_library("snappy" Snappy 1.1.8)
 
 find_package(isal 2.30 REQUIRED)
 assize_record_dependency("ISA-L" 2.30 "${isal_VERSION}")
@@ -79,11 +81,10 @@ find_package(re2 REQUIRED)
 assize_record_dependency("RE2" "" "")
 
 # The allocator of the programs: a run spends a sixth of its time in that of the C library.
-find_package(mimalloc 2.0 CONFIG REQUIRED)
-assize_record_dependency("mimalloc" 2.0 "${mimalloc_VERSION}")
+assize_find_library("mimalloc" mimalloc 2.0)
 
-find_package(graphviz 2.43 REQUIRED)
-assize_record_dependency("Graphviz" 2.43 "${graphviz_VERSION}")
+find_package(graphviz 2.42 REQUIRED)
+assize_record_dependency("Graphviz" 2.42 "${graphviz_VERSION}")
 
 # Draws the plots of report.html: its files are embedded in the program.
 find_file(dygraphs_js dygraph.min.js PATHS /usr/share/javascript/dygraphs REQUIRED)
@@ -109,11 +110,9 @@ find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 assize_record_dependency("Python" 3.11 "${Python3_VERSION}")
 
 if(ASSIZE_BUILD_TESTS)
-  find_package(GTest 1.12 CONFIG REQUIRED)
-  assize_record_dependency("GoogleTest" 1.12 "${GTest_VERSION}")
+  assize_find_library("GoogleTest" GTest 1.12)
 
-  find_package(benchmark 1.7 CONFIG REQUIRED)
-  assize_record_dependency("Google Benchmark" 1.7 "${benchmark_VERSION}")
+  assize_find_library("Google Benchmark" benchmark 1.7)
 
   # RapidCheck has no releases, so there is no version to check.
   find_package(rapidcheck CONFIG REQUIRED)

@@ -47,10 +47,21 @@ void hide_costly_headers(std::string& text, std::size_t head_size) {
 
 }  // namespace
 
+/// A stream that is always ready, because read() and write() do the waiting. The functions are not
+/// marked `override`, because each version of cpp-httplib declares only some of them.
+class ReadyStream : public httplib::Stream {
+public:
+    virtual bool is_readable() const { return true; }
+    virtual bool is_writable() const { return true; }
+    virtual bool wait_readable() const { return true; }
+    virtual bool wait_writable() const { return true; }
+    virtual time_t duration() const { return 0; }
+};
+
 /// The socket of one client, wrapped as a stream for cpp-httplib. This class limits the size and
 /// the total time of a request, because the library does not. Only interrupt() may be called from
 /// another thread.
-class Connection final : public httplib::Stream {
+class Connection final : public ReadyStream {
 public:
     /// Requires: the socket is non-blocking.
     explicit Connection(OwnedDescriptor socket) : socket_(std::move(socket)) {}
@@ -72,8 +83,6 @@ public:
     ssize_t read(char* bytes, std::size_t size) override;
     /// Writes all bytes, or fails.
     ssize_t write(const char* bytes, std::size_t size) override;
-    bool is_readable() const override { return true; }
-    bool is_writable() const override { return true; }
     void get_remote_ip_and_port(std::string&, int&) const override {}
     void get_local_ip_and_port(std::string&, int&) const override {}
     /// Returns a dummy value. The library only compares the socket with the descriptor limit of
@@ -198,14 +207,15 @@ thread_local Visitor* current_visitor = nullptr;
 
 Request request_of(const httplib::Request& from) {
     const auto header = [&](const char* name) {
-        std::string values = from.get_header_value(name);
-        for (std::size_t i = 1; i < from.get_header_value_count(name); ++i)
-            values += "," + from.get_header_value(name, i);
+        std::string values;
+        const auto [first, last] = from.headers.equal_range(name);
+        for (auto each = first; each != last; ++each)
+            values += (each == first ? "" : ",") + each->second;
         return values;
     };
     return {.method = from.method == "HEAD" ? "GET" : from.method,
             .path = from.path,
-            .query = from.params,
+            .query = {from.params.begin(), from.params.end()},
             .host = header("Host"),
             .origin = from.has_header("Origin") ? std::optional(header("Origin")) : std::nullopt,
             .authorization = header("Authorization"),
@@ -279,17 +289,26 @@ public:
     bool exchange(Visitor& visitor) {
         current_visitor = &visitor;
         visitor.is_at_end_of_request = false;
+        return process(visitor.connection) && visitor.is_at_end_of_request;
+    }
+
+private:
+    /// Lets the library serve one request. Returns false if the connection must be closed. This is
+    /// a template because newer versions of cpp-httplib also take the addresses of both ends.
+    bool process(auto& stream) {
         bool closes = false;
         // Add a missing Content-Length header. Without this header, cpp-httplib would read a body
         // until the connection ends.
         const auto add_length = [](httplib::Request& in) {
             if (!in.has_header("Content-Length")) in.set_header("Content-Length", "0");
         };
-        return process_request(visitor.connection, false, closes, add_length) && !closes &&
-               visitor.is_at_end_of_request;
+        if constexpr (requires { process_request(stream, false, closes, add_length); }) {
+            return process_request(stream, false, closes, add_length) && !closes;
+        } else {
+            return process_request(stream, "", 0, "", 0, false, closes, add_length) && !closes;
+        }
     }
 
-private:
     /// Called when the headers have been read. Responds immediately, unless the request is an
     /// allowed POST. Such a POST is handled later, after the library has read its body.
     HandlerResponse on_head(const httplib::Request& in, httplib::Response& out) const {

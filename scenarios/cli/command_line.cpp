@@ -42,19 +42,18 @@ public:
         return text.erase(text.find_last_not_of('\n') + 1) + "\n";
     }
     std::string make_option_desc(const CLI::Option* option) const override {
-        return wrapped(option->get_description());
+        return wrapped(option->get_description(), "\n");
     }
     std::string make_subcommand(const CLI::App* command) const override {
-        std::ostringstream row;
-        CLI::detail::format_help(row, command->get_name(), wrapped(command->get_description()),
-                                 get_column_width());
-        return row.str();
+        const std::string line_break = "\n" + std::string(get_column_width(), ' ');
+        return fmt::format("  {:<{}} {}\n", command->get_name(), get_column_width() - 3,
+                           wrapped(command->get_description(), line_break));
     }
 
 private:
-    std::string wrapped(const std::string& description) const {
+    std::string wrapped(const std::string& description, const std::string& line_break) const {
         const auto lines = reports::wrapped_lines(description, 100 - get_column_width());
-        return fmt::format("{}", fmt::join(lines, "\n"));
+        return fmt::format("{}", fmt::join(lines, line_break));
     }
 };
 

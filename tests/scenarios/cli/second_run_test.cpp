@@ -3,11 +3,15 @@
 #include "scenarios/tools/run/run_command.h"
 
 #include <gtest/gtest.h>
+#include <sys/mman.h>
+#include <unistd.h>
 
 #include <cstdint>
+#include <cstdio>
 #include <optional>
 #include <string>
 
+#include "scenarios/os/owned_descriptor.h"
 #include "sim/facts.h"
 
 namespace assize::scenarios {
@@ -36,10 +40,16 @@ struct Answer {
 };
 
 Answer answer_to(const LiveRun& first, const LiveRun& second) {
-    testing::internal::CaptureStderr();
+    const OwnedDescriptor original(dup(STDERR_FILENO));
+    const OwnedDescriptor captured(memfd_create("stderr", 0));
+    dup2(captured.get(), STDERR_FILENO);
     const ExitCode code =
         compare_runs(Plan{.scenario = "small", .seed = 42}, first, second, "assize run x.toml");
-    return {code, testing::internal::GetCapturedStderr()};
+    std::fflush(stderr);
+    dup2(original.get(), STDERR_FILENO);
+    std::string errors(static_cast<std::size_t>(lseek(captured.get(), 0, SEEK_END)), ' ');
+    EXPECT_EQ(pread(captured.get(), errors.data(), errors.size(), 0), std::ssize(errors));
+    return {code, errors};
 }
 
 TEST(TwoRunsOfAPlan, that_are_the_same_are_no_news) {

@@ -15,24 +15,19 @@
 namespace assize::scenarios {
 namespace {
 
-struct SilentListener : rc::detail::TestListener {
-    void onTestCaseFinished(const rc::detail::CaseDescription&) override {}
-    void onShrinkTried(const rc::detail::CaseDescription&, bool) override {}
-    void onTestFinished(const rc::detail::TestMetadata&, const rc::detail::TestResult&) override {}
-};
-
-/// Returns the plan that RapidCheck prints for a property that fails.
+/// Finds a plan for which a property fails, and shrinks and prints it as RapidCheck does. Returns
+/// the printed plan. rc::check() is not used, because it neither takes a seed nor returns the plan.
 Plan counterexample_of(const rc::Gen<Plan>& plans, const std::function<bool(const Plan&)>& holds) {
-    rc::detail::TestParams params;
-    params.seed = 1;
-    SilentListener silent;
-    const auto result = rc::detail::checkTestable(
-        [&] {
-            const Plan plan = *plans;
-            RC_ASSERT(holds(plan));
-        },
-        rc::detail::TestMetadata{}, params, silent);
-    const std::string text = result.get<rc::detail::FailureResult>().counterExample.at(0).second;
+    rc::Random random(1);
+    const auto draw = [&](int size) {
+        // These are the random numbers that rc::check() gives to the first generator of a case.
+        return plans(random.split().split(), size);
+    };
+    rc::Shrinkable<Plan> plan = draw(0);
+    for (int size = 1; size <= rc::kNominalSize && holds(plan.value()); ++size) plan = draw(size);
+    EXPECT_FALSE(holds(plan.value()));
+    const std::string text =
+        rc::toString(rc::shrinkable::findLocalMin(plan, std::not_fn(holds)).first);
     EXPECT_NE(text.find("assize run plan.toml"), std::string::npos);
     return read_plan(text, "").value();
 }

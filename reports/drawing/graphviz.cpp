@@ -31,6 +31,18 @@ std::vector<std::string> lines_of(std::string_view told) {
     return lines;
 }
 
+// Calls gvRenderData(). The type of its length is `unsigned` before Graphviz 13, and then `size_t`.
+template <class Length>
+std::string render_with(int (*render_data)(GVC_t*, Agraph_t*, const char*, char**, Length*),
+                        GVC_t* context, Agraph_t* graph, const char* format) {
+    char* data = nullptr;
+    Length length = 0;
+    if (render_data(context, graph, format, &data, &length) != 0) return "";
+    std::string rendered(data, length);
+    gvFreeRenderData(data);
+    return rendered;
+}
+
 // A parsed graph with its layout.
 class Graph : sim::NonCopyable {
 public:
@@ -46,12 +58,7 @@ public:
 
     // Returns the rendered graph, or an empty string if rendering failed.
     std::string render(const char* format) {
-        char* data = nullptr;
-        unsigned length = 0;
-        if (!laid_out_ || gvRenderData(context_, graph_, format, &data, &length) != 0) return "";
-        std::string rendered(data, length);
-        gvFreeRenderData(data);
-        return rendered;
+        return laid_out_ ? render_with(gvRenderData, context_, graph_, format) : "";
     }
 
 private:

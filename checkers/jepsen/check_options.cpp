@@ -1,6 +1,7 @@
 #include "checkers/jepsen/check_options.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -1,6 +1,7 @@
 // This file checks for anomalies of single messages: wrong offsets, forbidden reads and losses.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>

@@ -1,6 +1,7 @@
 #include "model/broker/node_authorizer.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <sstream>
 #include <string>

@@ -1,6 +1,7 @@
 #include "model/config/dynamic_settings.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <string_view>

@@ -1,6 +1,7 @@
 #include "model/config/key_text.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <limits>

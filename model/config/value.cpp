@@ -1,6 +1,7 @@
 #include "model/config/value.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <array>
 

@@ -1,6 +1,7 @@
 #include "model/metadata/features.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <array>
 #include <vector>

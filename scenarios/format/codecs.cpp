@@ -1,5 +1,7 @@
 #include "scenarios/format/codecs.h"
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <initializer_list>
 

@@ -1,5 +1,7 @@
 // The tables [kafka] and [[share_consumer]].
 
+#include <fmt/ranges.h>
+
 #include <array>
 
 #include "scenarios/format/settings_codec.h"

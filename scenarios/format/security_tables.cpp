@@ -1,6 +1,8 @@
 // This file defines the table [security]. The actions that change ACLs, quotas and certificates use
 // the same definitions.
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <array>
 

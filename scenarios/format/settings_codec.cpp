@@ -1,6 +1,7 @@
 #include "scenarios/format/settings_codec.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

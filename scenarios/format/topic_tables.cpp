@@ -1,5 +1,7 @@
 // This file defines the keys of a [[topic]] table.
 
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <set>
 

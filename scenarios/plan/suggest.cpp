@@ -1,6 +1,7 @@
 #include "scenarios/plan/suggest.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cstddef>

@@ -1,6 +1,7 @@
 #include "scenarios/real/nodes/formatted_disk.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <system_error>
 

@@ -1,6 +1,7 @@
 #include "scenarios/tools/serve/session_replay.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <cerrno>
 #include <cstring>

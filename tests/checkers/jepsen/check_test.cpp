@@ -1,6 +1,7 @@
 #include "checkers/jepsen/check.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 #include <rapidcheck/gtest.h>
 

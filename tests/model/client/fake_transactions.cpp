@@ -1,6 +1,7 @@
 #include "tests/model/client/fake_transactions.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <utility>
 

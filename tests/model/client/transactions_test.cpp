@@ -1,6 +1,7 @@
 // Producers with transactions, with a coordinator that responds as a transcript specifies.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 
 #include <functional>

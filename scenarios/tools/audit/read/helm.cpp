@@ -4,6 +4,7 @@
 // Source: bitnami/charts, bitnami/kafka.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>

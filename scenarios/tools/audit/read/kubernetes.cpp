@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "model/config/value.h"
 #include "scenarios/tools/audit/read/containers.h"

@@ -1,6 +1,7 @@
 #include "scenarios/tools/audit/read/places.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <span>

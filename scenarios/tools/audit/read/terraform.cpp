@@ -1,4 +1,5 @@
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "scenarios/tools/audit/read/nodes.h"
 #include "scenarios/tools/audit/read/places.h"

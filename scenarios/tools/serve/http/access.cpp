@@ -1,6 +1,7 @@
 #include "scenarios/tools/serve/http/access.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <openssl/crypto.h>
 #include <unistd.h>
 

@@ -1,6 +1,7 @@
 #include "scenarios/tools/serve/http/message.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <vector>
 

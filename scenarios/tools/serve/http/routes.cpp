@@ -1,6 +1,7 @@
 #include "scenarios/tools/serve/http/routes.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <chrono>

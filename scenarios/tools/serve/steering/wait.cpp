@@ -1,6 +1,7 @@
 #include "scenarios/tools/serve/steering/wait.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <initializer_list>

@@ -1,6 +1,7 @@
 // The readers of clients' settings and of descriptions of topics.
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 

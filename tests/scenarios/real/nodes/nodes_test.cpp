@@ -1,6 +1,7 @@
 #include "scenarios/real/nodes/nodes.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gtest/gtest.h>
 #include <poll.h>
 

@@ -60,7 +60,7 @@ Answer note_name_of_thread(Call& call) {
     if (call.as_int(0) != PR_SET_NAME) return kExecute;
     std::string name = call.memory.read_bytes(call[1], 15).c_str();
     std::ranges::replace_if(
-        name, [](char each) { return each <= ' '; }, '_');
+        name, [](unsigned char each) { return each <= ' ' || each >= 0x80; }, '_');
     call.thread.label = fmt::format("{}({})", call.thread.number, name);
     return kExecute;
 }

@@ -36,7 +36,7 @@ std::string pem_with_line_feeds(std::string_view text) {
     bool is_label = false;
     for (std::size_t end; (end = text.find(kDashes)) != text.npos; is_label = !is_label) {
         std::string part(text.substr(0, end));
-        if (!is_label) std::erase_if(part, [](char each) { return each <= ' '; });
+        if (!is_label) std::erase_if(part, [](unsigned char each) { return each <= ' '; });
         pem += fmt::format("{}{}{}", part, is_label ? "" : "\n", kDashes) + (is_label ? "\n" : "");
         text.remove_prefix(end + kDashes.size());
     }

@@ -47,7 +47,7 @@ std::string with_line_breaks(std::string_view pem) {
     for (bool is_label = false; !pem.empty(); is_label = !is_label) {
         std::string part(pem.substr(0, pem.find(kDashes)));
         pem.remove_prefix(std::min(pem.size(), part.size() + kDashes.size()));
-        if (!is_label) std::erase_if(part, [](char c) { return c <= ' '; });
+        if (!is_label) std::erase_if(part, [](unsigned char c) { return c <= ' '; });
         if (!part.empty()) text += fmt::format("{0}{1}{0}\n", is_label ? kDashes : "", part);
     }
     return text;

@@ -10,7 +10,11 @@ void Sortable::sort(std::size_t size) {
     if (size < 2) return;
     std::vector<std::size_t> source(size);  // For each place, the element that belongs there.
     std::iota(source.begin(), source.end(), std::size_t{0});
-    std::ranges::stable_sort(source, [&](std::size_t a, std::size_t b) { return is_before(a, b); });
+    // Equal elements are ordered by index. std::stable_sort is not used, because clang 19 warns
+    // about its implementation in libstdc++ 12.
+    std::ranges::sort(source, [&](std::size_t a, std::size_t b) {
+        return a < b ? !is_before(b, a) : is_before(a, b);
+    });
     // The element at the start of each cycle of the permutation moves along it to the last place.
     for (std::size_t start = 0; start < size; ++start) {
         std::size_t place = start;

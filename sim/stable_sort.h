@@ -38,4 +38,10 @@ void stable_sort(Container& container, Less less = {}, Projection projection = {
     Elements(container, less, projection).sort(container.size());
 }
 
+/// Moves the elements for which `is_first` returns true to the front. Both parts keep their order.
+template <class Container, class Predicate>
+void stable_partition(Container& container, Predicate is_first) {
+    sim::stable_sort(container, std::greater<bool>(), is_first);
+}
+
 }  // namespace assize::sim

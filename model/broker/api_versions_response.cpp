@@ -79,9 +79,8 @@ void list_finalized_features(const metadata::MetadataImage& image,
         levels.push_back({.name = name, .max_version_level = level, .min_version_level = level});
     }
     if (levels.empty()) return;
-    std::stable_partition(levels.begin(), levels.end(), [](const auto& level) {
-        return level.name != metadata::kMetadataVersion;
-    });
+    sim::stable_partition(
+        levels, [](const auto& level) { return level.name != metadata::kMetadataVersion; });
     const std::size_t buckets = std::bit_ceil((levels.size() - 1) * 4 / 3 + 1);
     sim::stable_sort(levels, {},
                      [&](const auto& level) { return java_bucket(level.name, buckets); });

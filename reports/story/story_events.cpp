@@ -34,8 +34,9 @@ std::vector<std::size_t> StoryEvents::of(std::initializer_list<std::string_view>
         const auto name = log.name_of(kind);
         if (!name || name->value() >= by_kind_.size()) continue;
         const std::vector<std::size_t>& more = by_kind_[name->value()];
-        const auto middle = events.insert(events.end(), more.begin(), more.end());
-        std::inplace_merge(events.begin(), middle, events.end());
+        std::vector<std::size_t> merged(events.size() + more.size());
+        std::ranges::merge(events, more, merged.begin());
+        events = std::move(merged);
     }
     return events;
 }

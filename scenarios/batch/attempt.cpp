@@ -16,6 +16,7 @@
 #include "scenarios/batch/results/hunt_result.h"
 #include "scenarios/plan/kafka_release.h"
 #include "sim/running_hash.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios {
 namespace {
@@ -177,8 +178,7 @@ std::vector<Failure> failures_of(const checkers::Verdict& verdict, const Attempt
         const auto at = &each == leading ? failures.begin() : failures.end();
         failures.insert(at, failure_of(each, signature));
     }
-    std::stable_partition(failures.begin(), failures.end(),
-                          [](const Failure& each) { return each.caveat.empty(); });
+    sim::stable_partition(failures, [](const Failure& each) { return each.caveat.empty(); });
     for (const checkers::Objection& each : objections) {
         if (each.property && each.property->has_violation()) continue;
         if (!each.expectation || limits.judged == Judged::kAsRun)

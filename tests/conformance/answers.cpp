@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "model/types.h"
+#include "sim/stable_sort.h"
 #include "tests/conformance/record_batches.h"
 
 namespace assize::conformance {
@@ -125,7 +126,7 @@ private:
             elements.emplace_back(to_line(element), std::move(element));
         }
         if (is_one_of(field, kWithoutOrder)) {
-            std::ranges::stable_sort(elements, {}, &std::pair<std::string, Json>::first);
+            sim::stable_sort(elements, {}, &std::pair<std::string, Json>::first);
         }
         Json all = Json::array();
         for (auto& [text, element] : elements) all.push_back(std::move(element));

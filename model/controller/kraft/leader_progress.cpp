@@ -4,6 +4,7 @@
 
 #include "model/planted_bug_list.h"
 #include "sim/invariant.h"
+#include "sim/stable_sort.h"
 
 namespace assize::model::kraft {
 
@@ -88,7 +89,7 @@ std::vector<ReplicaKey> LeaderProgress::successors() const {
     for (const auto& [id, progress] : voters_) {
         if (id != self_) others.push_back(&progress);
     }
-    std::stable_sort(others.begin(), others.end(), [](const auto* a, const auto* b) {
+    sim::stable_sort(others, [](const auto* a, const auto* b) {
         return a->end > b->end;  // None is the minimum.
     });
     std::vector<ReplicaKey> keys;

@@ -9,6 +9,7 @@
 
 #include "model/log/recovery/checkpoint_files.h"
 #include "model/planted_bug_list.h"
+#include "sim/stable_sort.h"
 
 namespace assize::model::log {
 
@@ -40,7 +41,7 @@ public:
         }
         // The .log file is renamed first. While it is a .swap file, a restart deletes the segments
         // that it replaces, and would take its indexes for theirs.
-        std::stable_partition(swaps_.begin(), swaps_.end(),
+        sim::stable_partition(swaps_,
                               [](const std::string& name) { return name.ends_with(".log.swap"); });
         for (const std::string& name : swaps_) {
             const std::string kept = name.substr(0, name.size() - LogSegment::kSwapSuffix.size());

@@ -7,6 +7,7 @@
 
 #include "scenarios/batch/shrink/simplify.h"
 #include "scenarios/plan/records/send_stream.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios {
 
@@ -127,9 +128,9 @@ Plan in_order(Plan plan) {
         const auto* at = std::get_if<AtTime>(&fault.begins);
         return at ? at->at : Duration::max();
     };
-    std::stable_sort(
-        plan.faults.begin(), plan.faults.end(),
-        [&](const FaultPlan& a, const FaultPlan& b) { return time_of(a) < time_of(b); });
+    sim::stable_sort(plan.faults, [&](const FaultPlan& a, const FaultPlan& b) {
+        return time_of(a) < time_of(b);
+    });
     return plan;
 }
 

@@ -13,6 +13,7 @@
 #include "scenarios/real/refusals.h"
 #include "scenarios/run/run.h"
 #include "scenarios/tools/confirm/plan_changes.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios::confirm {
 namespace {
@@ -67,7 +68,7 @@ std::vector<std::size_t> mildest_first(const std::vector<FaultPlan>& faults) {
     };
     std::vector<std::size_t> indexes(faults.size());
     std::iota(indexes.rbegin(), indexes.rend(), 0);
-    std::ranges::stable_sort(indexes, {}, weight);
+    sim::stable_sort(indexes, {}, weight);
     return indexes;
 }
 

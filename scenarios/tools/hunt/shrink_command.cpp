@@ -23,6 +23,7 @@
 #include "scenarios/tools/hunt/corpus.h"
 #include "scenarios/tools/run/saved_run.h"
 #include "scenarios/tools/serve/session_replay.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios {
 namespace {
@@ -155,12 +156,11 @@ sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_
     Outcome outcome = run_once(plan, limits);
     // Prefer a failure that the plan expects. For a corpus plan, this is the failure for which the
     // plan was saved.
-    std::stable_partition(outcome.failures.begin(), outcome.failures.end(),
-                          [&](const Failure& failure) {
-                              return plan.expect.contains(failure.property) ||
-                                     sim::contains(plan.expected_caveats, failure.caveat) ||
-                                     limits.caveats.denied.contains(failure.caveat);
-                          });
+    sim::stable_partition(outcome.failures, [&](const Failure& failure) {
+        return plan.expect.contains(failure.property) ||
+               sim::contains(plan.expected_caveats, failure.caveat) ||
+               limits.caveats.denied.contains(failure.caveat);
+    });
     const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
         return property.empty() || failure.property == property;
     });

@@ -23,6 +23,7 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/run/run.h"
+#include "sim/stable_sort.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios {
@@ -142,7 +143,7 @@ std::vector<std::filesystem::path> files_to_run() {
     std::vector<std::filesystem::path> files = files_below("scenarios/library");
     for (const auto& file : files_below("tests/scenarios/hunt/regressions")) files.push_back(file);
     std::erase_if(files, [](const auto& file) { return file.extension() != ".toml"; });
-    std::ranges::stable_partition(files, [](const auto& file) {
+    sim::stable_partition(files, [](const auto& file) {
         return std::ranges::count(kFirstRuns, file.stem().string()) > 0;
     });
     const auto rare = files_below("tests/scenarios/library/rare_events");

@@ -14,6 +14,7 @@
 #include "model/config/key_text.h"
 #include "scenarios/tools/audit/read/clients.h"
 #include "scenarios/tools/audit/read/places.h"
+#include "sim/stable_sort.h"
 
 namespace assize::scenarios::audit {
 
@@ -160,8 +161,7 @@ bool matches_profiles(const std::string& expression, const std::set<std::string>
 class SpringApplication {
 public:
     SpringApplication(std::vector<const InputFile*> files, Reading& reading) : reading_(reading) {
-        std::stable_partition(files.begin(), files.end(),
-                              [](auto* it) { return profile_in_name(*it).empty(); });
+        sim::stable_partition(files, [](auto* it) { return profile_in_name(*it).empty(); });
         std::vector<SpringDocument> all;
         for (const InputFile* file : files) {
             for (auto& each : spring_documents_of(*file)) all.push_back(std::move(each));

@@ -92,8 +92,7 @@ void FixSearch::set_goals(const AuditResult& result) {
             });
             const std::vector<const RunHarm*> runs = runs_.unchanged(row);
             for (std::size_t run = 0; run < runs.size(); ++run) goal.runs.push_back(run);
-            std::stable_partition(goal.runs.begin(), goal.runs.end(),
-                                  [&](std::size_t run) { return runs[run]->has(harm); });
+            sim::stable_partition(goal.runs, [&](std::size_t run) { return runs[run]->has(harm); });
             goals_.push_back(std::move(goal));
         }
     }

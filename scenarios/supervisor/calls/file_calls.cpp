@@ -8,6 +8,7 @@
 #include <sys/mman.h>
 #include <algorithm>
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <map>

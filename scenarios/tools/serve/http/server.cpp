@@ -73,6 +73,11 @@ public:
     bool await_request();
     /// Returns true if the request was cut off because it was too large.
     bool is_too_large() const { return is_too_large_; }
+    /// Returns true if the library has stopped reading inside a very long line. Newer versions of
+    /// cpp-httplib reject such a line before the request reaches our own limit.
+    bool is_in_long_line() const {
+        return taken_ > kHeadBytesMax && received_.find('\n', taken_ - kHeadBytesMax) >= taken_;
+    }
     /// Returns true if the client has closed its side of the connection, or if interrupt() was
     /// called.
     bool is_abandoned() const;
@@ -276,9 +281,10 @@ public:
             if (!out.body.empty()) return;
             const char* why =
                 out.status == 500 ? "internal error" : "expected a request of HTTP/1.1";
-            fill_response(out, current_visitor->connection.is_too_large()
-                                   ? too_large_reply()
-                                   : error_reply(out.status, why));
+            const Connection& from = current_visitor->connection;
+            const bool is_too_large =
+                from.is_too_large() || (out.status == 400 && from.is_in_long_line());
+            fill_response(out, is_too_large ? too_large_reply() : error_reply(out.status, why));
         }));
         set_post_routing_handler([](const httplib::Request&, httplib::Response& out) {
             if (!current_visitor->is_at_end_of_request && out.headers.erase("Keep-Alive") > 0)

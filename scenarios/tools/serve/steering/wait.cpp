@@ -30,7 +30,7 @@ std::optional<FieldError> unknown_key_of(const WaitJson& object, const std::stri
     for (auto each = object.begin(); each != object.end(); ++each) {
         if (std::ranges::count(allowed, std::string_view(each.key())) > 0) continue;
         return FieldError{fmt::format("unknown key '{}'; the allowed keys are {}", each.key(),
-                                      fmt::join(allowed, ", ")),
+                                      fmt::join(allowed.begin(), allowed.end(), ", ")),
                           prefix + each.key()};
     }
     return std::nullopt;

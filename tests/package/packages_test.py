@@ -88,7 +88,8 @@ class Wheel(unittest.TestCase):
     def test_it_has_the_licences_of_its_libraries_and_fonts(self):
         folder = self.package / "share/doc/assize/licenses"
         packages = re.findall(r"^(\S+): apt-get source", (folder / "SOURCES").read_text(), re.M)
-        self.assertLess({"libgvc6", "libssl3", "libcairo2", "fonts-dejavu-core"}, set(packages))
+        self.assertLess({"libgvc6", "libssl3", "libcairo2", "fonts-dejavu-core"},
+                        {each.removesuffix("t64") for each in packages})  # Debian 13 adds "t64".
         self.assertEqual([each for each in packages if not (folder / each).is_file()], [])
 
 

@@ -16,8 +16,8 @@ _TOKEN = re.compile(
     r"""
       \bnamespace\b \s* (?P<space> [\w:]+ )? \s* (?P<opens_space> \{ )
     | (?P<brace> [{}] )
-    | ^ (?:template\s*<.*>\s*)? (?:struct|class|enum\s+class|enum|union|concept) \s+
-        (?:\[\[.*?\]\]\s*)? (?P<type> \w+ ) \b (?! \s*; | < | :: )
+    | ^ (?:template\s*<.*>\s*)? (?:struct|class|enum\s+class|enum(?!\s+class)|union|concept) \s+
+        (?:\[\[.*?\]\]\s*)? (?P<type> \w+ ) \b (?! \s* (?: :[\w:\s]+ )? ; | < | :: )
     | ^ (?:template\s*<.*>\s*)? using \s+ (?P<alias> \w+ ) \s* = (?P<aliased> [^;]* )
     | ^ (?:(?:inline|static)\s+)* (?:constexpr|constinit|const) \s [^;={(]*?
         \b (?P<constant> k[A-Z]\w* )

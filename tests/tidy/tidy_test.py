@@ -164,6 +164,7 @@ class Planted(unittest.TestCase):
     def test_a_type_of_another_namespace_or_only_declared_is_clean(self):
         for use in ("namespace assize::model::rpc {\nstruct Batch {};\n}\n",
                     "namespace assize::model::log {\nstruct Batch;\n}\n",
+                    "namespace assize::model::log {\nenum class Batch : std::uint8_t;\n}\n",
                     "namespace assize::model::log {\ntemplate <>\nstruct Batch<int> {};\n}\n"):
             self.assertEqual(findings({
                 "model/log/a.h": HEADER + "namespace assize::model::log {\nstruct Batch {};\n}\n",

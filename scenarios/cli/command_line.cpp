@@ -16,6 +16,7 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/safe_streams.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/plan/suggest.h"
 #include "sim/containers.h"
 
@@ -69,8 +70,23 @@ void add_common_options(CLI::App& line, CommonOptions& common) {
     line.add_option("--progress", common.progress,
                     "Show progress: auto (default), bar, plain or none")
         ->type_name("HOW");
+    line.add_option("--allow-files", permissions().files,
+                    "Let input files refer to this file or folder, outside their own folder")
+        ->type_name("PATH")
+        ->allow_extra_args(false);
+    line.add_option("--allow-jars", permissions().jars,
+                    "Let scenarios and plans execute the Kafka in this folder")
+        ->type_name("FOLDER")
+        ->allow_extra_args(false);
     line.set_version_flag("--version", version_line(), "Print the version and exit");
     line.fallthrough();  // Allows the common options after the command.
+}
+
+void permit_targets_of(const CLI::App& command) {
+    for (const std::string key : {"on", "clients"}) {
+        const CLI::Option* option = command.get_option_no_throw("--" + key);
+        if (option && option->count() > 0) permissions().targets[key] = option->results().back();
+    }
 }
 
 bool is_option(const std::string& argument) {
@@ -180,6 +196,7 @@ ExitCode parse_and_run(int argc, const char* const* argv, const std::vector<Comm
         wrong = check_choice("--progress", common.progress, {"auto", "bar", "plain", "none"});
     if (wrong) return print_error(ExitCode::kUsage, *wrong);
     set_color_of_stdout(color_for(common));
+    permit_targets_of(*chosen->parser);
     return chosen->run(common);
 }
 

@@ -12,6 +12,7 @@
 #include "model/config/unsupported.h"
 #include "model/security/jaas.h"
 #include "scenarios/format/toml_text.h"
+#include "scenarios/os/permissions.h"
 #include "sim/numbers.h"
 
 namespace assize::scenarios::format {
@@ -172,7 +173,68 @@ bool hide_passwords_at(const std::string& path, Value& value, Secrets& secrets) 
     return found;
 }
 
+// Checks the value at `path`, which has the same form as in is_password(). A relative file name
+// starts at the folder `base`.
+sim::Result<void, std::string> confine_name(const ParseContext& context, const std::string& path,
+                                            const Value& value, const std::filesystem::path& base) {
+    const std::string& name = *value.text();
+    if (path == ".scenario" && !is_file_name(name))
+        return sim::Failure(std::string("expected a name without '/', because it names a folder"));
+    if (path == ".producer.file" && value.location.option == 0)
+        return confine_path(base / name, {std::filesystem::path(context.path()).parent_path()});
+    if (path.starts_with(".kafka.releases.") || path.ends_with(".rolling_restart.release"))
+        return confine_release(name);
+    if ((path == ".on" || path == ".clients") && name.find(':') != name.npos)
+        return confine_release(name.substr(name.find(':') + 1));
+    return {};
+}
+
+void confine_names_at(ParseContext& context, const std::string& path, const Value& value,
+                      const std::filesystem::path& base) {
+    constexpr std::string_view kVaried = ".hunt.vary.";
+    if (const Table* table = value.table()) {
+        for (const Entry& each : table->entries)
+            confine_names_at(context, path + "." + each.key, each.value, base);
+    } else if (const Array* array = value.array()) {
+        for (const Value& each : *array) confine_names_at(context, path, each, base);
+    } else if (path.starts_with(kVaried)) {
+        // A hunt applies this value like a --set, although it does not come from the command line.
+        const std::string setting =
+            path.substr(kVaried.size()) + "=" + setting_text(value).value_or("");
+        const std::size_t equals = find_outside_quotes(setting, '=', 0);
+        const auto names = path_of(std::string_view(setting).substr(0, equals));
+        if (equals == setting.npos || !names) return;
+        std::string varied;
+        for (const std::string& name : *names) {
+            if (!sim::parse_number<std::size_t>(name)) varied += "." + name;
+        }
+        Value drawn = value_of(setting.substr(equals + 1));
+        put_location(drawn, value.location);
+        if (!varied.starts_with(".hunt")) confine_names_at(context, varied, drawn, "");
+    } else if (value.text()) {
+        const auto allowed = confine_name(context, path, value, base);
+        if (!allowed) context.refuse(value.location, allowed.error());
+    }
+}
+
 }  // namespace
+
+bool confine_names(ParseContext& context, Value& file) {
+    // A folder needs no permission if --on or --clients replaces it.
+    for (const auto& target : permissions().targets) {
+        Entry* entry = file.table()->find(target.first);
+        if (!entry || !entry->value.text() ||
+            confine_name(context, "." + entry->key, entry->value, ""))
+            continue;
+        entry->value.is = target.second;
+        if (target.second != "model") continue;
+        std::erase_if(file.table()->entries,
+                      [&](const Entry& each) { return each.key == target.first; });
+    }
+    const std::size_t before = context.error_count();
+    confine_names_at(context, "", file, std::filesystem::path(context.path()).parent_path());
+    return context.error_count() == before;
+}
 
 void apply_settings(ParseContext& context, std::span<const std::string> settings,
                     std::size_t before, Value& file) {

@@ -42,4 +42,10 @@ std::string without_passwords(std::string_view key, const std::string& value, Se
 /// Returns a "key=value" setting of the command line with its passwords replaced by stand-ins.
 std::string without_passwords(const std::string& setting, Secrets& secrets);
 
+/// Adds an error for each file and each folder of jars that `file` names without permission (see
+/// os/permissions.h). Returns true if there is no such name. Must be called before the tables are
+/// read, because that opens the files. A new key that names a path needs a rule in this function.
+/// Requires: `file` is a table.
+bool confine_names(ParseContext& context, Value& file);
+
 }  // namespace assize::scenarios::format

@@ -209,6 +209,7 @@ sim::Result<Scenario, std::vector<FileError>> read_file(Language language, std::
     apply_settings(context, settings, lines, all);
     if (!settings.empty()) hide_passwords(all, *secrets);
     context.limit_texts(all);
+    if (!confine_names(context, all)) return sim::Failure(context.errors());
     Scenario scenario{.name = name_of_file(path)};
     read_onto(context, all, scenario);
     add_implied_app(scenario);

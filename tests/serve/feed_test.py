@@ -123,7 +123,8 @@ class Feed(ServeTest):
                 ('file = "long.txt"', "long.txt:1: expected a line"),
                 ('file = "empty.txt"', "empty.txt is empty")):
             with self.subTest(lines):
-                done = assize("run", self.written(PRODUCER + lines), "--out", self.folder)
+                done = assize("run", self.written(PRODUCER + lines), "--out", self.folder,
+                              "--allow-files", "/dev/zero")
                 self.assertEqual(done.returncode, 65)
                 self.assertRegex(done.stderr, r"feed\.toml:[67]:\d+: ")
                 self.assertIn(error, done.stderr)

@@ -19,6 +19,7 @@
 #include "model/config/words.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/owned_descriptor.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/real/nodes/java.h"
 #include "sim/running_hash.h"
@@ -31,13 +32,6 @@ constexpr std::string_view kPomOfKafka =
     ;
 constexpr std::string_view kFolderInstead =
     "unpack a release from kafka.apache.org/downloads, and name it: --on kafka:FOLDER";
-
-/// Returns true for texts such as "4.4.0" and "4.5.0-rc1".
-bool is_version_of_kafka(const std::string& text) {
-    int length = 0;
-    std::sscanf(text.c_str(), "%*[0-9].%*[0-9].%*[0-9A-Za-z.-]%n", &length);
-    return length > 0 && length == std::ssize(text);
-}
 
 std::optional<std::filesystem::path> program_in_path(std::string_view name) {
     const char* path = std::getenv("PATH");

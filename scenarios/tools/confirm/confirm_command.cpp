@@ -23,6 +23,7 @@
 #include "scenarios/os/folder_lock.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/kafka_release.h"
@@ -54,6 +55,7 @@ sim::Result<void, std::string> start_child(ChildPool& pool, std::size_t job, con
     std::vector<std::string> command{"/proc/self/exe", "--progress=none", "run", "--out",
                                      run.folder.string()};
     command.insert(command.end(), run.arguments.begin(), run.arguments.end());
+    for (const std::string& each : permission_arguments()) command.push_back(each);
     return pool.start(job, command, {.file = output.string()})
         .map_error([](const std::string& why) { return "cannot start assize run: " + why; });
 }
@@ -168,7 +170,7 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock,
         return sim::Failure(bad_input(fmt::format(
             "{} needs real Kafka, so there is no simulated run to confirm. Run: assize run {} "
             "--on {}",
-            part, choice.path, options.on)));
+            part, for_shell(choice.path), for_shell(options.on) + given_permission_options())));
     }
     if (options.clients.empty()) options.clients = plan.clients.value_or("");
     return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
@@ -320,11 +322,12 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
                      .adaptation = *adaptation};
     if (const auto found = find_real_parts(all, chosen, common); !found)
         return print_error(found.error());
-    all.command = fmt::format(
-        "assize confirm {}{}{} --on {}{} --attempts {}{}", for_shell(options.path),
-        options.seed.empty() ? "" : " --seed " + options.seed, set_options(*choice),
-        for_shell(all.on), options.clients.empty() ? "" : " --clients " + for_shell(all.clients),
-        options.attempts, options.real_time ? " --real-time" : "");
+    all.command =
+        fmt::format("assize confirm {}{}{} --on {}{} --attempts {}{}", for_shell(options.path),
+                    options.seed.empty() ? "" : " --seed " + options.seed,
+                    set_options(*choice) + given_permission_options(), for_shell(all.on),
+                    options.clients.empty() ? "" : " --clients " + for_shell(all.clients),
+                    options.attempts, options.real_time ? " --real-time" : "");
     const auto lock = lock_folder(all.folder);
     if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
     say_adaptation(all, common);

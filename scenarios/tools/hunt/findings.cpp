@@ -7,6 +7,7 @@
 #include "scenarios/batch/differences.h"
 #include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "sim/running_hash.h"
@@ -192,7 +193,7 @@ std::string Findings::open_plan_of(const Failure& failure) const {
 
 std::string Findings::replay_command(const CorpusEntry& corpus_entry) const {
     return "assize replay " + for_shell(corpus_entry.path) +
-           policy_options(options_.of_run.caveats, options_.of_run.strict);
+           policy_options(options_.of_run.caveats, options_.of_run.strict) + permission_options();
 }
 
 std::string Findings::origin_of(const FailureKind& kind) const {

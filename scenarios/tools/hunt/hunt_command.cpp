@@ -27,6 +27,7 @@
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
@@ -144,10 +145,14 @@ constexpr std::int64_t kExplainingNs = 10'000'000'000;
 std::filesystem::path run_example(const FailureKind& kind, const std::filesystem::path& out) {
     std::error_code error;
     std::filesystem::remove(out / "latest", error);
-    run_and_capture({std::filesystem::read_symlink("/proc/self/exe", error), "run", "--quiet",
-                     kind.hint.empty() ? "--max-wall=10s" : "--max-wall=300s",
-                     "--out=" + out.string(), kind.plan_file},
-                    StandardError::kDropped);
+    std::vector<std::string> command{std::filesystem::read_symlink("/proc/self/exe", error),
+                                     "run",
+                                     "--quiet",
+                                     kind.hint.empty() ? "--max-wall=10s" : "--max-wall=300s",
+                                     "--out=" + out.string(),
+                                     kind.plan_file};
+    for (const std::string& each : permission_arguments()) command.push_back(each);
+    run_and_capture(command, StandardError::kDropped);
     return latest_run_in(out);
 }
 
@@ -264,7 +269,8 @@ AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hun
     std::error_code ignored;
     std::vector<std::string> serve{std::filesystem::read_symlink("/proc/self/exe", ignored),
                                    "serve", "--quiet"};
-    std::string rest = policy_options(settings.caveats, settings.strict);
+    for (const std::string& each : permission_arguments()) serve.push_back(each);
+    std::string rest = policy_options(settings.caveats, settings.strict) + permission_options();
     if (!settings.speed.empty()) {
         serve.push_back("--speed=" + settings.speed);
         rest += " --speed " + for_shell(settings.speed);

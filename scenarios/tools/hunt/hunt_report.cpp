@@ -19,6 +19,7 @@
 #include "scenarios/batch/results/plan_comment.h"
 #include "scenarios/console/build_info.h"
 #include "scenarios/generate/swarm/races.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/run/run_folder.h"
 #include "sim/stable_sort.h"
 
@@ -184,7 +185,8 @@ private:
         const std::string faults = count_of(static_cast<std::int64_t>(kind.faults), "fault");
         document_.code(
             (kind.shrink_runs > 0 ? "Smallest example, " : "Example, ") + faults,
-            has_plan ? "assize replay " + reports::for_shell(kind.plan_file) : kind.reproduce);
+            has_plan ? "assize replay " + reports::for_shell(kind.plan_file) + permission_options()
+                     : kind.reproduce);
     }
 
     void add_failure(const FailureKind& kind) {

@@ -16,6 +16,7 @@
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/os/cores.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
@@ -258,7 +259,7 @@ std::string command_without_limits(const HuntSettings& settings, std::uint64_t s
     if (!settings.command.empty() && !settings.budget.empty())
         command += " --budget " + for_shell(settings.budget);
     return command + policy_options(settings.caveats, settings.strict) +
-           application_words(settings);
+           given_permission_options() + application_words(settings);
 }
 
 /// Removes the plans that do not apply to this hunt from `options.corpus`. A plan does not apply if

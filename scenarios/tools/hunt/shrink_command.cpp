@@ -17,6 +17,7 @@
 #include "scenarios/console/progress.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
@@ -189,7 +190,8 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     write(shrunk);
 
     const std::string saved = written ? out : "";
-    const std::string policy = policy_options(options.limits.caveats, options.limits.strict);
+    const std::string policy =
+        policy_options(options.limits.caveats, options.limits.strict) + permission_options();
     if (common.json) print_shrunk_json(shrunk, failing->plan, saved, stopwatch.elapsed_ns());
     print_document(shrunk_document(shrunk, failing->plan, saved, policy), common);
     if (!written) return print_error(ExitCode::kCannotWrite, written.error());

@@ -11,6 +11,7 @@
 #include "reports/json/verdict_json.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/format/plan_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/run/run_folder.h"
@@ -98,7 +99,8 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
     if (!plan) return print_error(plan.error());
 
     const std::string reproduce = "assize replay " + for_shell(options.path) +
-                                  policy_options(options.caveats, options.strict);
+                                  policy_options(options.caveats, options.strict) +
+                                  permission_options();
     const bool is_served = saved->is_served();
     if (!is_served && !options.as_plan.empty()) {
         return print_error(

@@ -12,6 +12,7 @@
 #include "scenarios/format/units.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/os/input_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/cluster_mode.h"
@@ -159,7 +160,7 @@ std::string command_for(const PlanChoice& choice, std::uint64_t seed) {
     command += set_options(choice);
     if (choice.broker_config) command += " --broker-config " + for_shell(*choice.broker_config);
     if (choice.bug) command += fmt::format(" --bug {}", to_string(*choice.bug));
-    return command + policy_options(choice.caveats, choice.strict);
+    return command + policy_options(choice.caveats, choice.strict) + given_permission_options();
 }
 
 sim::Result<PlanChoice, std::string> choice_of(const PlanOptions& options) {

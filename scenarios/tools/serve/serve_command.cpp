@@ -94,6 +94,21 @@ std::optional<std::string> check_serve_options(const ServeOptions& options) {
                        host);
 }
 
+/// Returns the folders of the input files, and the key stores that --set names.
+std::vector<std::filesystem::path> places_of_stores(const ServeOptions& options) {
+    std::vector<std::filesystem::path> places;
+    for (const std::string& file : {options.path, options.broker_config.value_or("")}) {
+        if (!file.empty()) places.push_back(std::filesystem::path(file).parent_path());
+    }
+    for (std::string setting : options.settings) {
+        std::erase(setting, '"');
+        const std::size_t value = setting.find('=') + 1;
+        if (setting.substr(0, value).ends_with("store.location=") && value < setting.size())
+            places.emplace_back(setting.substr(value));
+    }
+    return places;
+}
+
 sim::Result<Plan, LoadError> load_quiet_cluster(PlanChoice choice, const ServeOptions& options,
                                                 Secrets& secrets) {
     choice.path = "serve";
@@ -210,7 +225,8 @@ sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, S
     serve::SessionHeader any_ports{.host = advertised_host(options)};
     any_ports.ports.assign(static_cast<std::size_t>(brokers + plan.cluster.zookeepers), kPortMax);
     auto made = serve::with_listeners(plan, any_ports).and_then([&](const Plan& served) {
-        return serve::SessionSecurity::make(served, std::move(secrets), any_ports.host);
+        return serve::SessionSecurity::make(served, std::move(secrets), any_ports.host,
+                                            places_of_stores(options));
     });
     if (made && !made->authenticates_all() &&
         serve::kind_of_address(options.listen) != serve::AddressKind::kLoopback) {
@@ -222,12 +238,22 @@ sim::Result<serve::SessionSecurity, std::string> security_of(const Plan& plan, S
     return made;
 }
 
+/// Returns a location such as "plan.toml:7: " if `key` names a store and occurs in the scenario.
+std::string place_of_store(const std::string& key, const std::string& scenario) {
+    if (!key.ends_with("store.location")) return "";
+    const std::string text = read_text(scenario).value_or("");
+    const std::size_t at = text.find(key);
+    if (at == text.npos) return "";
+    return fmt::format("{}:{}: ", scenario, std::ranges::count(text.substr(0, at), '\n') + 1);
+}
+
 /// Returns a location such as "server.properties:7: " if the error message starts with a key that
-/// was set in the broker's configuration file. Returns an empty string otherwise.
+/// was set in an input file. Returns an empty string otherwise.
 std::string place_of(const std::string& error, const Plan& plan, const PlanChoice& choice) {
     const std::string key = error.substr(0, error.find(':'));
     const auto sets_it = [&](const std::string& each) { return each.find(key) != each.npos; };
-    if (!choice.broker_config || std::ranges::any_of(choice.settings, sets_it)) return "";
+    if (std::ranges::any_of(choice.settings, sets_it)) return "";
+    if (!choice.broker_config) return place_of_store(key, choice.path);
     const auto text = read_text(*choice.broker_config);
     const auto given = read_properties(text ? *text : "", *choice.broker_config);
     if (!given) return "";
@@ -237,7 +263,7 @@ std::string place_of(const std::string& error, const Plan& plan, const PlanChoic
         if (found != given->properties.end())
             return fmt::format("{}:{}: ", given->path, found->line);
     }
-    return "";
+    return place_of_store(key, choice.path);
 }
 
 sim::Result<void, LoadError> prepare_real_nodes(Plan& plan, const ServeOptions& options,

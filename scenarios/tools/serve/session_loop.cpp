@@ -19,6 +19,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/units.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/caveat_names.h"
 #include "scenarios/plan/secured_cluster.h"
@@ -187,7 +188,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
         return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
 
     reproduce_ = "assize replay " + for_shell(folder->path().string()) +
-                 policy_options(options_.caveats, options_.strict);
+                 policy_options(options_.caveats, options_.strict) + permission_options();
     if (options_.virtual_time) reproduce_ = command_to_repeat(folder->path_of(kPlanFile));
     header_.date_shift =
         options_.virtual_time ? session_.elapsed() : date_shift_of_now() - boot_time_;
@@ -227,7 +228,7 @@ sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
 /// Returns the command that repeats a session in virtual time, with the application.
 std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
     std::string words = "assize serve " + for_shell(plan_file) + " --virtual-time" +
-                        policy_options(options_.caveats, options_.strict);
+                        policy_options(options_.caveats, options_.strict) + permission_options();
     if (options_.traffic) words += " --traffic";
     if (options_.length) words += " --for " + for_shell(*options_.length);
     if (options_.stuck_after) words += " --stuck-after " + for_shell(*options_.stuck_after);

@@ -12,6 +12,7 @@
 
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/run_output.h"
@@ -64,7 +65,8 @@ sim::Result<void, LoadError> write_standalone(const serve::StandalonePlan& made,
     const auto plan = TRY(load_plan({.path = path}, text));
     if (common.quiet) return {};
 
-    const LiveRun alone = run_live(plan, {.reproduce = "assize run " + for_shell(path)}, common);
+    const LiveRun alone = run_live(
+        plan, {.reproduce = "assize run " + for_shell(path) + permission_options()}, common);
     if (!alone.result.file_errors.empty())
         return sim::Failure(LoadError{ExitCode::kCannotWrite, alone.result.file_errors.front()});
     const std::string now = violations_in(alone.result.verdict);

@@ -93,7 +93,7 @@ class PlanForKafka(InFolder):
         self.assize("run leader_crash", HELD)
         plan = (self.folder / "out/latest/plan.toml").read_text("utf-8")
         (self.folder / "real.toml").write_text('on = "kafka:no/such/folder"\n' + plan, "utf-8")
-        self.assize("run real.toml", USAGE)
+        self.assize("run real.toml --allow-jars no/such/folder", USAGE)
         self.assize("run real.toml --on model", HELD)
         self.assertNotIn("target", self.verdict())
 

@@ -12,6 +12,7 @@
 #include "checkers/core/property_table.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/cores.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/plan/quantity_text.h"
 #include "scenarios/tools/hunt/app/aimed_faults.h"
 #include "scenarios/tools/hunt/app/shrink_by_sessions.h"
@@ -300,7 +301,9 @@ void ApplicationHunt::describe(std::size_t kind, const TriedPlan& tried) {
                                  : described.plan_file;
     described.reproduce = "assize serve " + for_shell(plan) + options_.serve_rest;
     described.replay = tried.example->summary ? tried.example->summary->reproduce : "";
-    if (is_exact_) described.replay = "assize replay " + for_shell(described.run_folder);
+    if (is_exact_)
+        described.replay =
+            "assize replay " + for_shell(described.run_folder) + permission_options();
     if (options_.hunt.on_new_kind) options_.hunt.on_new_kind(result());
 }
 

@@ -9,6 +9,7 @@
 #include "model/security/jaas.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/plan/secured_cluster.h"
 #include "scenarios/tools/serve/plan_with_listeners.h"
 #include "sim/unicode.h"
@@ -55,9 +56,11 @@ std::string with_line_breaks(std::string_view pem) {
 
 }  // namespace
 
-sim::Result<SessionSecurity, std::string> SessionSecurity::make(const Plan& served, Secrets secrets,
-                                                                const std::string& host) {
+sim::Result<SessionSecurity, std::string> SessionSecurity::make(
+    const Plan& served, Secrets secrets, const std::string& host,
+    std::vector<std::filesystem::path> store_folders) {
     SessionSecurity made;
+    made.store_folders_ = std::move(store_folders);
     made.plan_ = completed(served.security, served.cluster);
     made.sockets_.secrets = std::move(secrets);
     made.authenticates_all_ = served.cluster.zookeepers == 0;
@@ -112,7 +115,8 @@ sim::Result<KeyStore, std::string> SessionSecurity::store_of(const Settings& set
         file != settings.end() && !file->second.empty()) {
         blamed = file->first;
         origin = file->second;
-        bytes = read_whole_file(origin);
+        bytes =
+            confine_path(origin, store_folders_).and_then([&] { return read_whole_file(origin); });
     } else if (bytes->empty() && unknown.empty()) {
         return KeyStore();
     }

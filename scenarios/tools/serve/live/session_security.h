@@ -1,6 +1,8 @@
 #pragma once
 
+#include <filesystem>
 #include <string>
+#include <vector>
 
 #include "model/security/listener_security.h"
 #include "scenarios/os/private_folder.h"
@@ -18,9 +20,11 @@ public:
     /// password for each user whose password is unknown.
     /// Requires: `served` comes from with_listeners(), and `secrets` comes from reading the plan's
     /// file.
+    /// Stores must be below `store_folders` (see confine_path()).
     /// Fails: a store cannot be used. The message names the setting and the reason.
-    static sim::Result<SessionSecurity, std::string> make(const Plan& served, Secrets secrets,
-                                                          const std::string& host);
+    static sim::Result<SessionSecurity, std::string> make(
+        const Plan& served, Secrets secrets, const std::string& host,
+        std::vector<std::filesystem::path> store_folders);
 
     const SocketSecurity& of_sockets() const { return sockets_; }
     /// Returns true if every port requires a password or a certificate.
@@ -43,6 +47,7 @@ private:
                                                 const std::string& host);
 
     SecurityPlan plan_;
+    std::vector<std::filesystem::path> store_folders_;
     SocketSecurity sockets_;
     bool authenticates_all_ = true;
     KeyStore authority_;

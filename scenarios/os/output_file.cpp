@@ -23,6 +23,10 @@ sim::Result<OutputFile, std::string> OutputFile::create(fs::path path) {
     const fs::file_status status = fs::status(path);
     fs::path written_to = path;
     if (!fs::exists(status) || fs::is_regular_file(status)) written_to += ".part";
+    // A folder from somebody else may have a link with this name, which fopen() would follow.
+    if (std::error_code error;
+        written_to != path && fs::is_symlink(written_to, error) && !fs::remove(written_to, error))
+        return sim::Failure(cannot_write(path));
     Stream stream(std::fopen(written_to.c_str(), "w"));
     if (!stream) return sim::Failure(cannot_write(path));
     return OutputFile(std::move(path), std::move(written_to), std::move(stream));

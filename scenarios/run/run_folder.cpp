@@ -6,6 +6,7 @@
 #include <system_error>
 
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 
 namespace assize::scenarios {
 
@@ -67,6 +68,16 @@ sim::Result<void, std::string> RunFolder::become_latest() {
 
 std::string run_name(std::string_view scenario, std::uint64_t seed) {
     return fmt::format("{}-{:x}", scenario, seed);
+}
+
+sim::Result<void, std::string> confine_run_folder(const fs::path& folder) {
+    std::error_code ignored;
+    std::vector<fs::path> files(fs::directory_iterator(folder / kNodesFolder, ignored), {});
+    for (const std::string_view file : kAllFiles) files.push_back(folder / file);
+    for (const fs::path& file : files) {
+        if (fs::is_symlink(file, ignored)) TRY(confine_path(file, {folder}));
+    }
+    return {};
 }
 
 }  // namespace assize::scenarios

@@ -61,4 +61,8 @@ inline constexpr std::string_view kCallsFile = "calls.gz";
 /// Returns a name such as "leader_crash-5eed41".
 std::string run_name(std::string_view scenario, std::uint64_t seed);
 
+/// Checks a run folder that may have come from somebody else.
+/// Fails: One of the run's files is a link that leaves the folder (see confine_path()).
+sim::Result<void, std::string> confine_run_folder(const std::filesystem::path& folder);
+
 }  // namespace assize::scenarios

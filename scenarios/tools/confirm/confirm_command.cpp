@@ -161,6 +161,7 @@ sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, Clock clock,
         if (const auto error = check_caveat_id(caveat)) return sim::Failure(bad_input(*error));
         choice.path = plan_for_caveat(caveat, common);
     }
+    TRY(confine_run_folder(choice.path).map_error(bad_input));
     choice.path = plan_path_of(choice.path);
     if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
     const auto plan = TRY(load_plan(choice));

@@ -22,6 +22,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
 #include "scenarios/tools/hunt/shrink_command.h"
@@ -305,8 +306,10 @@ sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string
         return sim::Failure(fmt::format("{} is a file; a corpus is a folder", folder));
     }
     std::vector<CorpusEntry> corpus;
-    for (const std::string& path : plan_files_in(folder))
+    for (const std::string& path : plan_files_in(folder)) {
+        TRY(confine_path(path, {folder}));
         corpus.push_back(TRY(read_corpus_entry(path)));
+    }
     return corpus;
 }
 
@@ -320,6 +323,8 @@ const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failu
 sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,
                                            const Failure& failure, const std::string& note) {
     const fs::path path = fs::path(folder) / place_in_corpus(failure);
+    if (!confine_path(path, {folder}))
+        return sim::Failure(fmt::format("cannot write {}: it leaves the corpus", path.string()));
     Plan open = plan;
     if (!failure.caveat.empty()) {
         std::erase(open.expected_caveats, failure.caveat);

@@ -315,16 +315,37 @@ ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions&
                        "the hunt cannot start: " + refusal.why);
 }
 
+/// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such
+/// a file outside its folder, because --corpus and --new-to can name any folder.
+bool has_own_corpus_entry(const FailureKind& kind) {
+    if (std::error_code ignored; !fs::is_regular_file(kind.plan_file, ignored)) return false;
+    const auto failure = read_failure(comment_at_top(read_text(kind.plan_file).value_or("")));
+    return failure && failure->signature == kind.failure.signature;
+}
+
 /// Reads the result of one shard. Looks for the plans in the shard's folder first, because the
 /// folder may have been copied from another machine.
 sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
     std::error_code ignored;
     const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
+    const auto in_file = [&](const std::string& why) {
+        return bad_input(file.string() + ": " + why);
+    };
+    if (file != path) TRY(confine_path(file, {path}).map_error(bad_input));
     const auto text = TRY(read_text(file.string()));
     HuntResult part = TRY(read_hunt_json(text, file.string()).map_error(bad_input));
     for (FailureKind& kind : part.kinds) {
+        if (!is_file_name(kind.failure.property) || !is_file_name(kind.failure.signature) ||
+            kind.failure.property.empty())
+            return sim::Failure(in_file("expected a property and a signature that are not paths"));
         const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
         if (fs::exists(here, ignored)) kind.plan_file = here.string();
+        // With "..", a missing file could appear when the merge creates its folders.
+        kind.plan_file = fs::exists(kind.plan_file, ignored)
+                             ? kind.plan_file
+                             : fs::path(kind.plan_file).lexically_normal().string();
+        if (fs::exists(kind.plan_file, ignored) && !has_own_corpus_entry(kind))
+            TRY(confine_path(kind.plan_file, {file.parent_path()}).map_error(in_file));
     }
     return part;
 }

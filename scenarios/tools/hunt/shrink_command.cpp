@@ -21,6 +21,7 @@
 #include "scenarios/os/stopwatch.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/run/run_folder.h"
 #include "scenarios/tools/hunt/corpus.h"
 #include "scenarios/tools/run/saved_run.h"
 #include "scenarios/tools/serve/session_replay.h"
@@ -151,6 +152,7 @@ reports::Document shrunk_document(const Shrunk& shrunk, const Plan& original,
 sim::Result<FailingPlan, LoadError> find_failing_plan(const std::string& run_or_plan,
                                                       const std::string& property,
                                                       const AttemptLimits& limits) {
+    TRY(confine_run_folder(run_or_plan).map_error(bad_input));
     if (auto real = refuse_unrepeatable_run(run_or_plan)) return sim::Failure(std::move(*real));
     const std::string path = plan_path_of(run_or_plan);
     auto plan = TRY(read_only_plan(path));

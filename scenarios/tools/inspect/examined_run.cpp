@@ -48,6 +48,7 @@ sim::Result<ExaminedRun, LoadError> examine(const std::string& path, const Commo
         auto plan = TRY(load_plan({.path = path}));
         return examine(plan, path, common);
     }
+    TRY(confine_run_folder(path).map_error(bad_input));
     const std::string plan_path = (fs::path(path) / kPlanFile).string();
     if (has_session(plan_path)) return sim::Failure(needs_standalone_plan(plan_path));
     auto plan = TRY(load_plan({.path = plan_path}));

@@ -50,6 +50,7 @@ sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
     // Load the saved verdict only for plan.toml. The folder may also contain a minimized plan,
     // which produces different events.
     if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
+    TRY(confine_run_folder(saved.folder).map_error(bad_input));
     if (auto real = refuse_unrepeatable_run(saved.folder)) return sim::Failure(std::move(*real));
     if (!fs::exists(verdict, ignored)) return saved;
     const auto text = TRY(read_text(verdict));

@@ -87,6 +87,7 @@ sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
     std::error_code ignored;
     if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
     const fs::path path(folder);
+    TRY(confine_run_folder(path));
     const std::string verdict = (path / "verdict.json").string();
     const auto text = TRY(read_whole_file(verdict));
     auto summary = TRY(reports::read_verdict_json(text, verdict, checkers::list_caveats()));

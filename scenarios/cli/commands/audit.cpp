@@ -1,4 +1,5 @@
 #include "scenarios/cli/command.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/tools/audit/audit_command.h"
 
 namespace assize::scenarios {
@@ -22,6 +23,10 @@ void add_audit(Command& command) {
                                "Read the configuration from a running cluster", "HOSTS");
     add("--command-config", options.command_config,
         "The TLS and SASL settings for --bootstrap-server", "FILE")
+        ->needs(servers);
+    command.parser
+        ->add_flag("--allow-commands", permissions().commands,
+                   "Let --command-config name a command or a library, as for Kerberos")
         ->needs(servers);
     add("--budget", options.budget,
         "Finish within this real time. Without --runs, the default is 60s", "TIME");

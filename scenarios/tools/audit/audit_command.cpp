@@ -15,6 +15,7 @@
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/tools/audit/live/read_cluster.h"
 #include "scenarios/tools/audit/read/read_files.h"
@@ -62,6 +63,8 @@ sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settin
         if (!value.empty()) options.command += option + for_shell(value);
     };
     for (const std::string& path : settings.paths) add(" ", path);
+    options.command += given_permission_options();
+    if (permissions().commands) options.command += " --allow-commands";
     add(" --bootstrap-server ", settings.bootstrap_server);
     add(" --command-config ", settings.command_config);
     if (settings.brokers) add(" --brokers ", std::to_string(*settings.brokers));

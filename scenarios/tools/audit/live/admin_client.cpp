@@ -13,7 +13,10 @@
 #include "scenarios/format/java_properties.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/key_store.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/stopwatch.h"
+#include "scenarios/os/subprocess.h"
+#include "scenarios/plan/withheld_keys.h"
 
 namespace assize::scenarios::audit {
 
@@ -26,6 +29,21 @@ constexpr std::pair<std::string_view, const char*> kKeysOfJaasOptions[] = {
     {"principal", "sasl.kerberos.principal"},
     {"serviceName", "sasl.kerberos.service.name"},
 };
+
+// The keys of librdkafka that name neither a file nor code. Keys that are in none of these lists,
+// such as sasl.kerberos.kinit.cmd and ssl.engine.location, need --allow-commands.
+constexpr std::string_view kHarmlessLoginKeys =
+    "client.id security.protocol sasl.mechanism sasl.mechanisms sasl.username *.password ssl.*.pem "
+    "ssl.cipher.suites ssl.curves.list ssl.sigalgs.list ssl.endpoint.identification.algorithm "
+    "enable.ssl.certificate.verification sasl.kerberos.min.time.before.relogin "
+    "enable.sasl.oauthbearer.unsecure.jwt sasl.oauthbearer.config sasl.oauthbearer.method "
+    "sasl.oauthbearer.client.id sasl.oauthbearer.client.secret sasl.oauthbearer.scope "
+    "sasl.oauthbearer.extensions sasl.kerberos.service.name";
+constexpr std::string_view kLoginKeysOfFiles =
+    "ssl.ca.location ssl.certificate.location ssl.crl.location ssl.key.location "
+    "sasl.kerberos.keytab";
+// librdkafka inserts these values into a shell command, and does not escape them.
+constexpr std::string_view kLoginKeysForShell = "sasl.kerberos.keytab sasl.kerberos.principal";
 
 // Restores the line feeds of a PEM text. In a properties file, a PEM text is written with
 // continuation lines, so the parsed value is one long line. Java accepts this form, but OpenSSL
@@ -47,7 +65,8 @@ class CommandConfig {
 public:
     using Outcome = sim::Result<void, std::string>;
 
-    CommandConfig(rd_kafka_conf_t& conf, const BrokerFile& file) : conf_(conf) {
+    CommandConfig(rd_kafka_conf_t& conf, const BrokerFile& file)
+        : conf_(conf), folder_(std::filesystem::path(file.path).parent_path()) {
         for (const auto& each : file.properties) {
             values_[each.key] = model::config::trimmed(each.value);
         }
@@ -65,6 +84,7 @@ public:
             return identify(pem_with_line_feeds(pem), key);
         }
         if (key == "ssl.truststore.location" || key == "ssl.keystore.location") {
+            TRY(confine_path(value, {folder_}));
             const auto bytes = TRY(read_whole_file(value));
             return key == "ssl.keystore.location" ? identify(bytes, value) : trust(bytes, value);
         }
@@ -77,11 +97,25 @@ public:
     }
 
 private:
+    Outcome confine(const std::string& key, const std::string& value) const {
+        const bool is_file = matches_any_key(kLoginKeysOfFiles, key);
+        const bool is_of_system = key == "ssl.ca.location" && value == "probe";
+        if (is_file && !is_of_system) TRY(confine_path(value, {folder_}));
+        bool is_harmless = is_file || matches_any_key(kHarmlessLoginKeys, key);
+        if (matches_any_key(kLoginKeysForShell, key))
+            is_harmless = for_shell(value) == value && !value.starts_with('-');
+        if (key == "sasl.oauthbearer.token.endpoint.url") is_harmless = value.starts_with("http");
+        if (is_harmless || permissions().commands) return {};
+        return sim::Failure(fmt::format(
+            "'{}' may start a program or load a library; to use it, add --allow-commands", key));
+    }
+
     Outcome set(const std::string& key, const std::string& value) {
         const auto result = rd_kafka_conf_set(&conf_, key.c_str(), value.c_str(), nullptr, 0);
         const bool is_of_java = model::config::find_key(model::config::Scope::kAdmin, key);
-        if (result == RD_KAFKA_CONF_OK || (result == RD_KAFKA_CONF_UNKNOWN && is_of_java))
-            return {};
+        // The value has no effect before the client is created.
+        if (result == RD_KAFKA_CONF_OK) return confine(key, value);
+        if (result == RD_KAFKA_CONF_UNKNOWN && is_of_java) return {};
         // Do not use librdkafka's error message, because it quotes the value, which may be a
         // secret.
         return sim::Failure(
@@ -123,6 +157,7 @@ private:
     }
 
     rd_kafka_conf_t& conf_;
+    std::filesystem::path folder_;
     model::config::Settings values_;
 };
 

@@ -52,7 +52,9 @@ void put_mounted_properties(const ComposeService& service, std::string used, Con
         const bool is_folder = used.starts_with(target + "/");
         if (!is_folder && target != used && !target.ends_with("/server.properties")) continue;
         const std::string name = source + (is_folder ? used.substr(target.size()) : "");
-        const auto file = read_beside(*service.with("volumes").file, name, reading);
+        const auto file =
+            read_beside(*service.with("volumes").file,
+                        (*service.with("volumes").node)["volumes"].line, name, reading);
         if (!file || file->properties.empty()) {
             return reading.refuse(
                 node.path, node.line,

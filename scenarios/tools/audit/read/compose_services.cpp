@@ -49,7 +49,7 @@ void add_service_parts(const ComposeService::Part& part, int depth,
         auto file = part.file;
         if (base["file"]) {
             file = std::make_shared<const InputFile>(
-                read_beside(*file, base["file"].text, reading).value_or(InputFile()));
+                read_beside(*file, base.line, base["file"].text, reading).value_or(InputFile()));
         }
         const std::string name = base.text + base["service"].text;
         if (depth == 0 || file->documents.empty() || !file->documents[0]["services"][name]) {
@@ -85,7 +85,7 @@ std::map<std::string, Variable> ComposeService::environment(Reading& reading) co
     for (const auto& [file, node] : parts) {
         for (const Yaml& each : items_or_scalar((*node)["env_file"])) {
             const std::string path = resolved(each.text + each["path"].text, reading);
-            if (const auto other = read_beside(*file, path, reading)) {
+            if (const auto other = read_beside(*file, each.line, path, reading)) {
                 std::ranges::for_each(variables_in(*other), add);
             } else if (each["required"].text != "false") {
                 reading.refuse(file->path, each.line,
@@ -163,7 +163,7 @@ std::vector<Place> ComposeService::places_of_volume(const std::string& folder) c
 std::vector<ComposeService> compose_services(const std::vector<InputFile>& files,
                                              Reading& reading) {
     std::map<std::string, std::string> variables;
-    if (const auto file = read_beside(files[0], ".env", reading)) {
+    if (const auto file = read_beside(files[0], 0, ".env", reading)) {
         for (const auto& each : variables_in(*file))
             variables[each.setting.key] = each.setting.value;
     }

@@ -5,11 +5,13 @@
 
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <filesystem>
 #include <utility>
 
 #include "model/config/key_text.h"
 #include "scenarios/os/input_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/tools/audit/read/nodes.h"
 #include "scenarios/tools/audit/read/reader.h"
 #include "sim/containers.h"
@@ -171,6 +173,24 @@ void merge_topics(std::vector<Topic>& topics) {
     topics.assign(std::move_iterator(kept.rbegin()), std::move_iterator(kept.rend()));
 }
 
+/// Returns the folders of the given Compose files, and the git repositories that contain them. A
+/// repository of the whole home folder is not a project.
+std::vector<std::filesystem::path> compose_projects(const Deployment& deployment) {
+    namespace fs = std::filesystem;
+    const char* home = std::getenv("HOME");
+    std::vector<fs::path> folders;
+    std::error_code ignored;
+    for (const Source& source : deployment.sources) {
+        if (source.format != kComposeReader.format) continue;
+        fs::path at = fs::canonical(fs::absolute(source.path).parent_path(), ignored);
+        if (!at.empty()) folders.push_back(at);
+        while (at.has_relative_path() && !fs::exists(at / ".git", ignored)) at = at.parent_path();
+        if (at.has_relative_path() && !fs::equivalent(at, home ? home : "/", ignored))
+            folders.push_back(at);
+    }
+    return folders;
+}
+
 }  // namespace
 
 void add_listed_notes(Reading& reading) {
@@ -184,11 +204,15 @@ void add_listed_notes(Reading& reading) {
                                fmt::join(reading.defaulted_variables, ", ")));
 }
 
-std::optional<InputFile> read_beside(const InputFile& from, const std::string& name,
+std::optional<InputFile> read_beside(const InputFile& from, int line, const std::string& name,
                                      Reading& reading) {
     const auto path = (std::filesystem::path(from.path).parent_path() / name).lexically_normal();
     std::error_code error;
     if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
+    if (const auto allowed = confine_path(path, compose_projects(reading.deployment)); !allowed) {
+        reading.refuse(from.path, line, allowed.error());
+        return std::nullopt;
+    }
     reading.deployment.side_files.insert(path);
     auto parsed = read_limited(path).and_then(
         [&](const std::string& text) { return parse_input(path, text); });

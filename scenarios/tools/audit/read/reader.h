@@ -109,8 +109,9 @@ extern const Reader kJavaClientReader;
 void add_listed_notes(Reading& reading);
 
 /// Reads a file that `from` refers to, and adds it to Deployment::side_files. `name` is relative to
-/// the folder of `from`. Returns std::nullopt unless the file is a regular text file.
-std::optional<InputFile> read_beside(const InputFile& from, const std::string& name,
+/// the folder of `from`. Returns std::nullopt unless the file is a regular text file. Reports
+/// an error at `line` of `from` if the file is outside the Compose project.
+std::optional<InputFile> read_beside(const InputFile& from, int line, const std::string& name,
                                      Reading& reading);
 
 /// Returns true if the key affects whether records can be lost.

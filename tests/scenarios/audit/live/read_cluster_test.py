@@ -132,7 +132,8 @@ class SecureCluster(SecureTest):
                               (self.changed(alice, {r"ssl\.truststore.*\n": ""}), "certificate"),
                               (self.changed(alice, {"SASL_SSL": "PLAINTEXT"}),
                                "security.protocol")):
-            said = refusal(self, address(server), "--command-config", config / "java.properties")
+            said = refusal(self, address(server), "--command-config", config / "java.properties",
+                           "--allow-files", server.config)
             self.assertIn(words, said)
             self.assertNotRegex(said, f"{PASSWORD}|a-wrong-guess")
 

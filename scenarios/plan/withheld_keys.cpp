@@ -20,6 +20,16 @@ constexpr std::string_view kWithheldKeys =
 /// These keys name classes, but are still passed to real nodes. That is safe, because the model
 /// accepts only classes that come with Kafka.
 constexpr std::string_view kKeysWithKnownClasses = "authorizer.class.name replica.selector.class";
+/// The other keys of nodes and clients whose texts are passed to a JVM. The classes in
+/// partition.assignment.strategy are also limited to those of Kafka.
+constexpr std::string_view kKeysWithHarmlessTexts =
+    "acks auto.offset.reset broker.rack client.id client.rack compression.type "
+    "errors.deadletterqueue.topic.name.prefix group.consumer.migration.policy "
+    "group.coordinator.rebalance.protocols group.id group.instance.id group.protocol "
+    "group.remote.assignor group.streams.rack.aware.assignment.tags isolation.level "
+    "log.cleanup.policy log.message.timestamp.type metadata.recovery.strategy "
+    "metrics.recording.level offsets.storage partition.assignment.strategy process.roles "
+    "security.protocol super.users transactional.id";
 
 }  // namespace
 
@@ -30,8 +40,19 @@ bool matches_any_key(std::string_view patterns, std::string_view key) {
     return false;
 }
 
+bool may_name_code(model::config::Scope scope, std::string_view key) {
+    using model::config::KeyType;
+    const model::config::KeyFacts* facts = model::config::find_key(scope, key);
+    const bool is_text =
+        facts && (facts->type == KeyType::kString || facts->type == KeyType::kList ||
+                  facts->type == KeyType::kClass || facts->type == KeyType::kPassword);
+    return is_text && !matches_any_key(kKeysWithHarmlessTexts, key) &&
+           !matches_any_key(kKeysWithKnownClasses, key);
+}
+
 bool is_withheld_from_nodes(std::string_view key) {
     if (!model::config::find_key(model::config::Scope::kBroker, key)) return true;
+    if (may_name_code(model::config::Scope::kBroker, key)) return true;
     return matches_any_key(kWithheldKeys, key) && !matches_any_key(kKeysWithKnownClasses, key);
 }
 

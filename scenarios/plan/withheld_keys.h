@@ -2,12 +2,18 @@
 
 #include <string_view>
 
+#include "model/config/key_facts.h"
+
 namespace assize::scenarios {
 
 /// Returns true for a broker key that is never passed from a plan to a real node. Such a key names
 /// an address, a file or a class, or does not exist in Kafka. The model also ignores these keys,
 /// except for listeners, security and log directories.
 bool is_withheld_from_nodes(std::string_view key);
+
+/// Returns true for a key of Kafka that takes a text, unless the text is known to be harmless. Such
+/// a key may name a class, a file or a login module, so a plan never passes it to a JVM.
+bool may_name_code(model::config::Scope scope, std::string_view key);
 
 /// Returns true if the key matches one of the patterns, which are separated by spaces.
 bool matches_any_key(std::string_view patterns, std::string_view key);

@@ -10,6 +10,7 @@
 #include "model/config/unsupported.h"
 #include "model/wire/messages/metadata.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/plan/withheld_keys.h"
 #include "scenarios/real/clients/client_jvm.h"
 #include "scenarios/real/nodes/java.h"
 #include "scenarios/real/proxy/exit.h"
@@ -80,7 +81,8 @@ model::config::Settings settings_for_java(sim::Fiber& fiber, model::config::Scop
                                           model::config::Settings settings,
                                           const std::vector<sim::Address>& bootstrap) {
     std::erase_if(settings, [&](const auto& each) {
-        return model::config::reason_without_effect(scope, each.first).has_value();
+        return model::config::reason_without_effect(scope, each.first) ||
+               may_name_code(scope, each.first);
     });
     std::vector<std::string> servers;
     for (const sim::Address& each : bootstrap)

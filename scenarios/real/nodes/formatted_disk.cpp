@@ -107,12 +107,12 @@ sim::Result<FormattedDisk, std::string> FormattedDisk::prepare(
     if (is_voter)
         disk.original_ =
             TRY(format(fmt::format("--initial-controllers={}", fmt::join(initial, ","))));
-    for (const char* key : {"metadata.log.dir", "log.dirs"}) {
-        if (!settings.contains(key)) continue;
-        for (const std::string_view each : model::config::Words(settings.at(key), ',')) {
-            const std::filesystem::path path = folder / each;
-            if (!sim::contains(disk.folders_, path)) disk.folders_.push_back(path);
-        }
+    // This key is not a list. Splitting "a,/b" would give a path outside the node's folder.
+    if (settings.contains("metadata.log.dir"))
+        disk.folders_.push_back(folder / settings.at("metadata.log.dir"));
+    for (const std::string_view each : model::config::Words(settings.at("log.dirs"), ',')) {
+        const std::filesystem::path path = folder / each;
+        if (!sim::contains(disk.folders_, path)) disk.folders_.push_back(path);
     }
     return disk;
 }

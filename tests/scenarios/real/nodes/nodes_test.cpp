@@ -12,8 +12,10 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/os/private_folder.h"
+#include "scenarios/real/clients/java_clients.h"
 #include "scenarios/real/nodes/formatted_disk.h"
 #include "scenarios/real/nodes/settings.h"
+#include "sim/simulation.h"
 
 namespace assize::scenarios::real {
 namespace {
@@ -183,6 +185,25 @@ TEST_F(NodesWithFakeJava, only_a_complete_download_is_kept_and_it_needs_maven_on
     EXPECT_TRUE(mentions(text_of("assize/jars-4.4.0/pom.xml"), "${kafka.version}"));
     fs::remove(root_ / "bin/mvn");
     EXPECT_EQ(error_of({.version = "4.4.0"}), "");
+}
+
+TEST_F(NodesWithFakeJava, a_comma_in_the_metadata_folder_does_not_lead_out_of_the_run) {
+    ClusterConfig cluster = one_node();
+    cluster.settings["metadata.log.dir"] = "/a," + (root_ / "outside").string();
+    const auto nodes = prepare(cluster).value();
+    start(nodes->node(cluster.nodes.front().name()));
+    EXPECT_FALSE(fs::exists(root_ / "outside"));
+}
+
+TEST(SettingsForJava, have_no_login_module) {
+    Settings passed{{"acks", "1"}, {"linger.ms", "5"}, {"sasl.jaas.config", "a.Module required;"}};
+    sim::Simulation simulation({});
+    simulation.add_host({.name = "client"}).start("client", [&](sim::Fiber& fiber) {
+        passed = settings_for_java(fiber, model::config::Scope::kProducer, passed, {});
+    });
+    simulation.run_until(simulation.now() + sim::Duration::seconds(1));
+    EXPECT_FALSE(passed.contains("sasl.jaas.config"));
+    EXPECT_TRUE(passed.contains("acks") && passed.contains("linger.ms"));
 }
 
 TEST(RealAddresses, two_runs_share_no_port_and_each_pair_of_nodes_has_its_own_address) {

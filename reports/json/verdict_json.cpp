@@ -451,6 +451,7 @@ static void members(JsonMembers& json, RealTarget& target) {
     json.required("version", target.version);
     json.optional("java_clients", target.clients, !target.clients.empty());
     json.required("java", target.java);
+    json.optional("jars_sha256", target.jars_sha256, !target.jars_sha256.empty());
     json.required("replayable", target.is_replayable);
     json.required("nodes_cpu_ns", target.nodes_cpu_ns);
     json.required("assize_cpu_ns", target.assize_cpu_ns);

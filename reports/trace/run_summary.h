@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -36,6 +37,8 @@ struct RealTarget {
     bool has_virtual_time = false;
     /// True if the nodes ran in virtual time, and real time did not influence them.
     bool is_replayable = false;
+    /// The checksum of the jars of each release in the run, by a name such as "kafka:4.4.0".
+    std::map<std::string, std::string> jars_sha256 = {};
 };
 
 /// Everything that reports need to know about a run, apart from its events. The content is the same

@@ -84,6 +84,7 @@ sim::Result<void, std::string> RealRun::prepare() {
         const Distribution jars = TRY(find_distribution(choice, plan_.cluster));
         clients_.emplace(plan_, TRY(prepare_driver(jars, folder)), folder);
         target_.clients = jars.version;
+        target_.jars_sha256[to_string(choice)] = jars.sha256;
         target_.java = jars.java_version;
     }
     if (!plan_.on) return make_private_folder().map([&](const auto& made) { sockets_ = made; });
@@ -105,7 +106,9 @@ sim::Result<void, std::string> RealRun::prepare_nodes() {
         if (releases.contains(name)) return releases.at(name);
         const KafkaChoice choice =
             TRY(parse_kafka_choice(name.empty() ? *plan_.on : "kafka:" + name));
-        return releases[name] = TRY(find_distribution(choice, plan_.cluster));
+        const Distribution found = TRY(find_distribution(choice, plan_.cluster));
+        target_.jars_sha256[to_string(choice)] = found.sha256;
+        return releases[name] = found;
     };
     const auto release_of = [&](const std::string& node) {
         return sim::value_or(plan_.kafka.releases, node,

@@ -19,6 +19,7 @@ from pathlib import Path
 VERSION = "4.4.0"
 HERE = Path(__file__).resolve().parent
 POM = HERE.parents[1] / "scenarios/real/nodes/pom.xml"
+GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"
 
 
 def need(program: str) -> str:
@@ -48,7 +49,7 @@ def fetch(version: str, folder: Path):
         shutil.copy(POM, scratch)
         maven = subprocess.run(
             [need("mvn"), "--batch-mode", "--quiet", f"-Dkafka.version={version}",
-             "dependency:copy-dependencies", f"-DoutputDirectory={scratch}/jars"],
+             "--strict-checksums", GOAL, f"-DoutputDirectory={scratch}/jars"],
             cwd=scratch, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         if maven.returncode != 0:
             sys.exit(f"{maven.stdout}\nMaven could not fetch Kafka {version}. It needs the "

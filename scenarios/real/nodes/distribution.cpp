@@ -2,14 +2,19 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <openssl/sha.h>
+#include <pwd.h>
 #include <sys/file.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <cerrno>
 #include <cstdio>
 #include <cstdlib>
+#include <fstream>
 #include <map>
 #include <optional>
 #include <sstream>
@@ -32,6 +37,13 @@ constexpr std::string_view kPomOfKafka =
     ;
 constexpr std::string_view kFolderInstead =
     "unpack a release from kafka.apache.org/downloads, and name it: --on kafka:FOLDER";
+
+/// Distribution::sha256 of the releases that the scenario library uses. It depends on pom.xml.
+constexpr std::pair<std::string_view, std::string_view> kSumsOfReleases[] = {
+    {"3.9.2", "81595d4e8062f869e8c2dbfe5e6904e7f2da31a4b1f6d1c52a905baa4729129a"},
+    {"4.3.1", "9fa29232e2238db78537e88e31e3fc1fa53f9d475c9c570e20d6736c71d9b366"},
+    {"4.4.0", "de1c9b4e4189cf4c1c22d57083b1383464f210d872b625a05a901a2d27d4df83"},
+};
 
 std::optional<std::filesystem::path> program_in_path(std::string_view name) {
     const char* path = std::getenv("PATH");
@@ -118,8 +130,10 @@ sim::Result<void, std::string> fetch_jars(const std::string& version,
     // Unlike a node, Maven inherits the user's Java options, because they may configure a proxy
     // server.
     const auto fetched =
-        run_to_end({maven->string(), "--batch-mode", "--quiet", "-Dkafka.version=" + version,
-                    "dependency:copy-dependencies", "-DoutputDirectory=" + folder.string()},
+        run_to_end({maven->string(), "--batch-mode", "--quiet", "--strict-checksums",
+                    "-Dkafka.version=" + version,
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
+                    "-DoutputDirectory=" + folder.string()},
                    {.file = (folder / "maven.log").string(), .folder = folder.string()});
     if (fetched) return {};
     return sim::Failure(fmt::format(
@@ -185,6 +199,26 @@ std::filesystem::path derived_folder_of(const Distribution& found) {
         hash.add(static_cast<std::uint64_t>(date.count()));
     }
     return cache_folder() / fmt::format("derived-{}-{:016x}", found.version, hash.value());
+}
+
+std::string sha256_in_hex(std::string_view bytes) {
+    std::array<unsigned char, SHA256_DIGEST_LENGTH> sum{};
+    SHA256(reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), sum.data());
+    return fmt::format("{:02x}", fmt::join(sum, ""));
+}
+
+/// Computes Distribution::sha256. A process reads the same jars only once, because they are large.
+std::string sum_of_jars(const Distribution& found) {
+    static std::map<std::filesystem::path, std::string> known;
+    std::string& sum = known[found.derived];
+    if (!sum.empty()) return sum;
+    std::string lines;
+    for (const std::filesystem::path& jar : found.jars) {
+        std::ostringstream bytes;
+        bytes << std::ifstream(jar, std::ios::binary).rdbuf();
+        lines += fmt::format("{}  {}\n", sha256_in_hex(bytes.view()), jar.filename().string());
+    }
+    return sum = sha256_in_hex(lines);
 }
 
 }  // namespace
@@ -256,6 +290,14 @@ sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choi
     TRY(check_unique(found.jars));
     found.version = *version;
     found.derived = derived_folder_of(found);
+    found.sha256 = sum_of_jars(found);
+    for (const auto& [release, sum] : kSumsOfReleases) {
+        if (release != choice.version || sum == found.sha256) continue;
+        return sim::Failure(
+            fmt::format("the jars in `{}` have the SHA-256 sum {}, but Kafka {} has {}. Delete the "
+                        "folder to fetch them again, or {}",
+                        folder.string(), found.sha256, release, sum, kFolderInstead));
+    }
     return check_versions(found, choice, cluster).map([&] { return found; });
 }
 
@@ -263,7 +305,10 @@ std::filesystem::path cache_folder() {
     const char* cache = std::getenv("XDG_CACHE_HOME");
     if (cache && *cache) return std::filesystem::absolute(cache) / "assize";
     const char* home = std::getenv("HOME");
-    return std::filesystem::absolute(home && *home ? home : ".") / ".cache/assize";
+    if (home && *home) return std::filesystem::absolute(home) / ".cache/assize";
+    // The current folder is no alternative, because it may contain somebody else's jars.
+    const passwd* user = getpwuid(getuid());
+    return std::filesystem::path("/") / (user ? user->pw_dir : "") / ".cache/assize";
 }
 
 sim::Result<void, std::string> make_once(const std::filesystem::path& folder,

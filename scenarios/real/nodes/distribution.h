@@ -38,6 +38,8 @@ struct Distribution {
     std::vector<std::filesystem::path> jars;  // The class path of a node.
     /// A cache folder for files that are generated once for this combination of jars and Java.
     std::filesystem::path derived;
+    /// The sum of all jars, as `sha256sum *.jar | sha256sum` prints it in the C locale.
+    std::string sha256 = {};
 
     /// Returns the first number of `java_version`.
     int java_release() const;
@@ -51,9 +53,10 @@ using Progress = std::function<void(const std::string&)>;
 /// Finds Java and Kafka's jars. Java is searched in JAVA_HOME and then in PATH. If `choice` is a
 /// version, Maven downloads the jars once into cache_folder(). Several processes can safely call
 /// this function at the same time.
-/// Fails: Java is missing or too old, the download fails, or the folder has no jars. The message
-/// says what to do instead. The function also fails if the release does not suit `cluster`.
-/// Nodes need Kafka 3.5 or later, and ZooKeeper a release before 4.0. Clients need 3.0 or later.
+/// Fails: Java is missing or too old, the download fails, a tested release has the wrong checksum,
+/// or the folder has no jars. The message says what to do instead. The function also fails if the
+/// release does not suit `cluster`. Nodes need Kafka 3.5 or later, and ZooKeeper a release
+/// before 4.0. Clients need 3.0 or later.
 sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
                                                          const model::ClusterConfig& cluster,
                                                          const Progress& progress = {});

@@ -71,6 +71,8 @@ class RealClusterTest(unittest.TestCase):
 
     def assert_is_never_run_again(self, verdict: dict):
         self.assertFalse(verdict["target"]["replayable"])
+        self.assertEqual(verdict["target"]["jars_sha256"][self.on],
+                         "9394cf5a321cf23c171e51a0295a785e104d495d46f89cf7bd20cb7e17edba24")
         self.assertEqual(verdict["clock"], "real")
         self.assertIn(f"--on {self.on} --real-time", verdict["reproduce"])
         for command in "replay", "shrink", "why", "diff", "timeline":

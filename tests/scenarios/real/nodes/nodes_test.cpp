@@ -177,14 +177,14 @@ TEST_F(NodesWithFakeJava, an_error_names_the_part_that_is_missing) {
 }
 
 TEST_F(NodesWithFakeJava, only_a_complete_download_is_kept_and_it_needs_maven_only_once) {
-    add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.0.jar; exit 1\n");
-    EXPECT_NE(error_of({.version = "4.4.0"}), "");
-    EXPECT_NE(error_of({.version = "4.4.0"}), "");
-    add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.0.jar\n");
-    EXPECT_EQ(error_of({.version = "4.4.0"}), "");
-    EXPECT_TRUE(mentions(text_of("assize/jars-4.4.0/pom.xml"), "${kafka.version}"));
+    add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.9.jar; exit 1\n");
+    EXPECT_NE(error_of({.version = "4.4.9"}), "");
+    EXPECT_NE(error_of({.version = "4.4.9"}), "");
+    add_program("mvn", "#!/bin/sh\n: >kafka_2.13-4.4.9.jar\n");
+    EXPECT_EQ(error_of({.version = "4.4.9"}), "");
+    EXPECT_TRUE(mentions(text_of("assize/jars-4.4.9/pom.xml"), "${kafka.version}"));
     fs::remove(root_ / "bin/mvn");
-    EXPECT_EQ(error_of({.version = "4.4.0"}), "");
+    EXPECT_EQ(error_of({.version = "4.4.9"}), "");
 }
 
 TEST_F(NodesWithFakeJava, a_comma_in_the_metadata_folder_does_not_lead_out_of_the_run) {

@@ -41,7 +41,7 @@ runs:
       id: run
       if: inputs.command != '' || inputs.arguments != ''
       shell: bash
-      run: 'python3 "$GITHUB_ACTION_PATH/.github/action/run.py"'
+      run: 'python3 -I "$GITHUB_ACTION_PATH/.github/action/run.py"'
       env:
         ASSIZE_COMMAND: ${{ inputs.command }}
         ASSIZE_ARGUMENTS: ${{ inputs.arguments }}

@@ -1,4 +1,5 @@
-# Runs the program under the sanitizers every night. See docs/building.md.
+# Runs the long checks, and the tests on other systems, every night. See docs/building.md.
+# This workflow has not run yet, so Ubuntu and arm64 are untested.
 name: nightly
 
 on:
@@ -6,7 +7,53 @@ on:
     - cron: "0 2 * * *"
   workflow_dispatch:
 
+permissions:
+  contents: read
+
 jobs:
+  ubuntu:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - name: The supervisor needs user namespaces
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: ./assize run leader_crash
+      - run: ./assize test
+
+  fresh-debian:
+    strategy:
+      fail-fast: false
+      matrix:
+        release: [12, 13]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring debootstrap
+      - run: sudo tests/fresh_machine/run ${{ matrix.release }}
+
+  long-checks:
+    strategy:
+      fail-fast: false
+      matrix:
+        level: [all, peers]
+        part: [1, 2, 3, 4]
+    runs-on: ubuntu-24.04
+    container:
+      image: debian:12
+      options: --privileged # For the supervisor.
+    timeout-minutes: 180
+    steps:
+      - run: apt-get update && apt-get install --yes ca-certificates git
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - run: git config --global --add safe.directory "$PWD"
+      - run: ./assize test --${{ matrix.level }} --part ${{ matrix.part }}/4
+
   sanitizers:
     runs-on: ubuntu-latest
     container:
@@ -19,10 +66,10 @@ jobs:
         parts: [library swarm corpora serve, threads, fuzz]
     steps:
       - run: apt-get update && apt-get install --yes ca-certificates git
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - run: git config --global --add safe.directory "$PWD"
       - run: ./assize test --sanitizers ${{ matrix.parts }}
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         if: failure()
         with:
           name: sanitizers-${{ strategy.job-index }}

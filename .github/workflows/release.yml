@@ -1,5 +1,6 @@
 # Builds the wheel, the Debian package, the JUnit jar and the image for a tag such as v1.0.0, and
 # attaches them to a draft of the release. Nothing is sent to a registry. See docs/install.md.
+# This workflow has not run yet, and nothing has been built or run on arm64.
 name: release
 
 on:
@@ -12,7 +13,10 @@ permissions:
 
 jobs:
   build:
-    runs-on: ubuntu-latest
+    strategy:
+      matrix:
+        arch: [amd64, arm64]
+    runs-on: ${{ matrix.arch == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     container:
       image: debian:12
       options: --privileged # The minimal roots mount /proc and /dev.
@@ -22,27 +26,33 @@ jobs:
       - run: >
           apt-get install --yes ca-certificates debootstrap default-jdk-headless git junit5
           python3-pip
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - run: git config --global --add safe.directory "$PWD"
       - run: ./assize package
       - name: The tag is the version of the program
         if: github.ref_type == 'tag'
         run: test "v$(build/package/bin/assize --version | cut -d ' ' -f 2)" = "$GITHUB_REF_NAME"
       - run: tests/package/minimal_roots build/packages
-      - uses: actions/upload-artifact@v4
+      - name: The release needs only one copy of the jar
+        if: matrix.arch != 'amd64'
+        run: rm build/packages/*.jar
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: packages
+          name: packages-${{ matrix.arch }}
           path: build/packages
 
   image:
     needs: build
-    runs-on: ubuntu-latest
+    strategy:
+      matrix:
+        arch: [amd64, arm64]
+    runs-on: ${{ matrix.arch == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
-          name: packages
+          name: packages-${{ matrix.arch }}
           path: build/packages
       - run: docker build --tag localhost/assize --build-context packages=build/packages .
       - name: The Compose example works
@@ -53,21 +63,24 @@ jobs:
           docker compose logs kafka | grep 'PASSED: none of the 1,000 acknowledged records'
       - name: Save the image
         shell: bash
-        run: docker save localhost/assize | gzip >assize-image-amd64.tar.gz
-      - uses: actions/upload-artifact@v4
+        run: docker save localhost/assize | gzip >assize-image-${{ matrix.arch }}.tar.gz
+      - uses: actions/upload-artifact@ea165f8d65b6e75b540449e92b4886f43607fa02 # v4.6.2
         with:
-          name: image
-          path: assize-image-amd64.tar.gz
+          name: image-${{ matrix.arch }}
+          path: assize-image-${{ matrix.arch }}.tar.gz
 
   action:
     needs: build
-    runs-on: ubuntu-latest
+    strategy:
+      matrix:
+        arch: [amd64, arm64]
+    runs-on: ${{ matrix.arch == 'arm64' && 'ubuntu-24.04-arm' || 'ubuntu-24.04' }}
     timeout-minutes: 10
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
-          name: packages
+          name: packages-${{ matrix.arch }}
       - id: wheel
         run: echo "path=$(echo ./assize-*.whl)" >>"$GITHUB_OUTPUT"
       - id: hunt
@@ -88,7 +101,7 @@ jobs:
       GH_TOKEN: ${{ github.token }}
       GH_REPO: ${{ github.repository }}
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@d3f86a106a0bac45b974a628896c90dbdf5c8093 # v4.3.0
         with:
           merge-multiple: true
       - run: sha256sum assize* >SHA256SUMS

@@ -103,7 +103,8 @@ class Action(unittest.TestCase):
             self.environment[name] = self.folder / name
         # This replaces GitHub's client, for a repository with one release.
         (self.folder / "gh").write_text(
-            f'#!/bin/sh\n[ "$3 $5" = "v1.0.0 owner/assize" ] && cp "{WHEEL}" "$9"\n')
+            f'#!/bin/sh\n[ "$3 $5" = "v1.0.0 owner/assize" ] && cp "{WHEEL}" "$9" &&\n'
+            'cd "$9" && sha256sum *.whl >SHA256SUMS\n')
         (self.folder / "gh").chmod(0o755)
 
     def step(self, *command, **inputs) -> subprocess.CompletedProcess:

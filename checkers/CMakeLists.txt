@@ -10,9 +10,8 @@ assize_library(
   nlohmann_json::nlohmann_json
   simdjson::simdjson)
 
-assize_unit(assize_checkers events -O2)
-# These folders run only once, at the end of a run.
-assize_unit(assize_checkers verdict -Og FOLDERS caveats/catalogue caveats/matching contract
-                                                explain/advice explain/causes)
-assize_unit(assize_checkers app -Og NOT_FOR_RUN FOLDERS app share)
-assize_unit(assize_checkers histories -O2 NOT_FOR_RUN FOLDERS jepsen)
+assize_precompile(assize_checkers checkers/caveats/catalogue.h checkers/caveats/matching/losses.h
+                  checkers/caveats/matching/stalls.h checkers/core/witness.h model/facts.h)
+
+assize_unit(assize_checkers outside NOT_FOR_RUN app jepsen share)
+assize_unit(assize_checkers checks .)

@@ -1,23 +1,6 @@
-# assize_test(NAME LABEL <label> SOURCES ... [DEPENDS ...] [SLOW <patterns>])
-#
-# Adds a GoogleTest program with RapidCheck. Each case in it is one ctest test with the LABEL. The
-# target <LABEL>_tests builds all programs of a label.
-#
-# The cases that match a SLOW pattern, such as "Storm.*", get the label <LABEL>_slow instead. Only
-# `./assize test --all` runs them (tests/README.md).
-#
-# Property tests use a fixed seed here, so that a run in CI can be repeated. For other inputs, run
-# the program itself with another RC_PARAMS (tests/README.md).
+# Each test has one label, and the target <label>_tests builds the programs that the tests of the
+# label need. The labels of the long checks end with _slow (tests/README.md).
 include(GoogleTest)
-
-# A precompiled header: the test libraries take longer to compile than most tests.
-set(test_headers_source "${PROJECT_BINARY_DIR}/test_headers.cpp")
-file(CONFIGURE OUTPUT "${test_headers_source}" CONTENT "// Nothing: only headers are compiled.\n")
-add_library(assize_test_headers OBJECT "${test_headers_source}")
-assize_hold_to_house_rules(assize_test_headers)
-target_link_libraries(assize_test_headers PRIVATE rapidcheck rapidcheck_gtest GTest::gtest_main)
-target_precompile_headers(assize_test_headers PRIVATE <gtest/gtest.h> <rapidcheck.h>
-                          <rapidcheck/gtest.h>)
 
 # The time limit of one test, in seconds. It only ends a test that hangs.
 set(ASSIZE_TEST_TIMEOUT 900)
@@ -25,39 +8,81 @@ if(ASSIZE_SANITIZED)
   set(ASSIZE_TEST_TIMEOUT 3600)
 endif()
 
-function(assize_discover_cases program label filter)
-  gtest_discover_tests(
-    ${program}
-    TEST_FILTER "${filter}"
-    DISCOVERY_MODE PRE_TEST
-    DISCOVERY_TIMEOUT 60
-    PROPERTIES LABELS ${label} TIMEOUT ${ASSIZE_TEST_TIMEOUT} ENVIRONMENT "RC_PARAMS=seed=1")
+# assize_label_needs(LABEL <targets>)
+function(assize_label_needs label)
+  if(NOT TARGET ${label}_tests)
+    add_custom_target(${label}_tests)
+    set_property(GLOBAL APPEND_STRING PROPERTY ASSIZE_LABELS "${label}\n")
+  endif()
+  if(ARGN)
+    add_dependencies(${label}_tests ${ARGN})
+  endif()
 endfunction()
 
+# assize_test_headers(LIBRARY <headers>)
+#
+# Sets the library that the test code of the current folder links, and precompiles headers for it.
+function(assize_test_headers library)
+  cmake_path(GET CMAKE_CURRENT_SOURCE_DIR FILENAME folder)
+  set(target ${folder}_test_headers)
+  file(CONFIGURE OUTPUT empty.cpp CONTENT "")
+  add_library(${target} STATIC "${CMAKE_CURRENT_BINARY_DIR}/empty.cpp")
+  assize_hold_to_house_rules(${target})
+  target_link_libraries(${target} PUBLIC ${library} assize_source_path GTest::gmock rapidcheck
+                                         rapidcheck_gtest nlohmann_json::nlohmann_json)
+  assize_precompile(${target} gmock/gmock.h gtest/gtest.h ${ARGN})
+  set(test_headers ${target} PARENT_SCOPE)
+endfunction()
+
+# assize_test_library(NAME <arguments of assize_unit>): adds code that several programs share.
+function(assize_test_library name)
+  add_library(${name} STATIC)
+  assize_hold_to_house_rules(${name})
+  assize_link_hot_units_first(${name})
+  assize_test_code(${name} ${ARGN})
+endfunction()
+
+# assize_test_program(NAME <arguments of assize_unit>): adds a program that tests start.
+function(assize_test_program name)
+  assize_executable(${name})
+  assize_test_code(${name} ${ARGN})
+endfunction()
+
+function(assize_test_code target)
+  target_link_libraries(${target} PUBLIC ${test_headers})
+  target_precompile_headers(${target} REUSE_FROM ${test_headers})
+  assize_unit(${target} ${target} ${ARGN})
+endfunction()
+
+# assize_test(NAME LABEL <label> [DEPENDS ...] [SLOW <patterns>])
+#
+# Adds a GoogleTest program, to which assize_unit() adds the sources. Each case is one ctest test.
+# The cases that match a SLOW pattern, such as "Storm.*", get the label <LABEL>_slow.
 function(assize_test name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "SOURCES;DEPENDS;SLOW")
-  if(arg_UNPARSED_ARGUMENTS OR NOT arg_SOURCES OR NOT arg_LABEL)
-    message(FATAL_ERROR "assize_test(${name}): expected LABEL, SOURCES and maybe DEPENDS")
+  cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "DEPENDS;SLOW")
+  if(arg_UNPARSED_ARGUMENTS OR NOT arg_LABEL)
+    message(FATAL_ERROR "assize_test(${name}): expected LABEL, and maybe DEPENDS and SLOW")
   endif()
 
-  add_executable(${name} ${arg_SOURCES})
-  assize_hold_to_house_rules(${name})
-  target_include_directories(${name} PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${name} PRIVATE ${arg_DEPENDS} rapidcheck rapidcheck_gtest
-                                        GTest::gtest_main)
-
-  target_precompile_headers(${name} REUSE_FROM assize_test_headers)
-
+  assize_test_program(${name})
+  target_link_libraries(${name} PRIVATE ${arg_DEPENDS} GTest::gtest_main)
   list(JOIN arg_SLOW ":" slow)
   assize_discover_cases(${name} ${arg_LABEL} "*-${slow}")
   if(arg_SLOW)
     assize_discover_cases(${name} ${arg_LABEL}_slow "${slow}")
   endif()
+endfunction()
 
-  if(NOT TARGET ${arg_LABEL}_tests)
-    add_custom_target(${arg_LABEL}_tests)
-  endif()
-  add_dependencies(${arg_LABEL}_tests ${name})
+# Property tests get a fixed seed, so that a run in CI can be repeated.
+function(assize_discover_cases program label filter)
+  assize_label_needs(${label} ${program})
+  gtest_discover_tests(
+    ${program}
+    TEST_FILTER "${filter}"
+    NO_PRETTY_VALUES
+    DISCOVERY_MODE PRE_TEST
+    DISCOVERY_TIMEOUT 60
+    PROPERTIES LABELS ${label} TIMEOUT ${ASSIZE_TEST_TIMEOUT} ENVIRONMENT "RC_PARAMS=seed=1")
 endfunction()
 
 # assize_script_test(NAME SCRIPT <file.py> LABEL <label> [ARGUMENTS ...] [SLOW <patterns>])
@@ -70,20 +95,26 @@ function(assize_script_test name)
     message(FATAL_ERROR "assize_script_test(${name}): expected SCRIPT, LABEL and maybe ARGUMENTS")
   endif()
 
+  set(python Python3::Interpreter -B) # -B writes no __pycache__ into the source tree.
   set(script "${CMAKE_CURRENT_SOURCE_DIR}/${arg_SCRIPT}" ${arg_ARGUMENTS})
   if(arg_SLOW)
-    set(select "${PROJECT_SOURCE_DIR}/tests/select_cases.py")
+    set(select ${python} "${PROJECT_SOURCE_DIR}/tests/select_cases.py")
     list(JOIN arg_SLOW ":" slow)
-    assize_python_test(${name} ${arg_LABEL} "${select}" quick "${slow}" ${script})
-    assize_python_test(${name}_slow ${arg_LABEL}_slow "${select}" slow "${slow}" ${script})
+    assize_command_test(${name} ${arg_LABEL} ${select} quick "${slow}" ${script})
+    assize_command_test(${name}_slow ${arg_LABEL}_slow ${select} slow "${slow}" ${script})
   else()
-    assize_python_test(${name} ${arg_LABEL} ${script})
+    assize_command_test(${name} ${arg_LABEL} ${python} ${script})
   endif()
 endfunction()
 
-function(assize_python_test name label)
-  # -B: writes no __pycache__ into the source tree.
-  add_test(NAME ${name} COMMAND Python3::Interpreter -B ${ARGN})
+# assize_command_test(NAME LABEL <command>)
+#
+# Adds one ctest test. It needs the programs that the command names as $<TARGET_FILE:program>.
+function(assize_command_test name label)
+  add_test(NAME ${name} COMMAND ${ARGN})
   set_tests_properties(${name} PROPERTIES LABELS ${label} TIMEOUT ${ASSIZE_TEST_TIMEOUT}
                                           SKIP_RETURN_CODE 77)
+  string(REGEX MATCHALL "TARGET_FILE:[^>]+" programs "${ARGN}")
+  list(TRANSFORM programs REPLACE "TARGET_FILE:" "")
+  assize_label_needs(${label} ${programs})
 endfunction()

@@ -19,8 +19,14 @@ target_compile_options(
             -Wshadow
             -Wsign-conversion
             -Wundef
-            -Wunused
-            -Werror)
+            -Wunused)
+
+# Off for users, because a new warning of a newer compiler must not end their build.
+option(ASSIZE_WERROR "Treat warnings as errors" OFF)
+if(ASSIZE_WERROR)
+  target_compile_options(assize_warnings INTERFACE -Werror)
+endif()
+
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(assize_warnings INTERFACE -Wduplicated-cond -Wlogical-op)
   # g++ 12 reports false positives in std::variant when moves are inlined, and with the sanitizers

@@ -1,8 +1,10 @@
 #!/usr/bin/env python3
 """Prints the number of compilers that may run at the same time (docs/building.md).
 
-That is CMAKE_BUILD_PARALLEL_LEVEL if it is set. Otherwise each compiler gets one core and 4 GiB of
-the memory that is available now, within the limits of the cgroups of this process.
+    cmake/build_jobs.py [GNU|Clang]
+
+That is CMAKE_BUILD_PARALLEL_LEVEL if it is set. Otherwise each compiler gets one core and its share
+of the memory that is available now, within the limits of the cgroups of this process.
 """
 
 import math
@@ -14,7 +16,7 @@ from pathlib import Path
 
 ROOT = Path("/")
 GIB = 1 << 30
-PER_COMPILER = 4 * GIB  # g++ 12 takes 3.9 GB for the largest unit of the release preset.
+CLANG_GIB, GCC_GIB = 2.5, 5  # The memory for the largest unit.
 
 
 def text_of(file: Path) -> str:
@@ -62,19 +64,20 @@ def usable_cores() -> int:
     return min(counts)
 
 
-def build_jobs() -> int:
+def build_jobs(compiler: str = "Clang") -> int:
     """Warns on stderr if memory is short. Exits if CMAKE_BUILD_PARALLEL_LEVEL is invalid."""
     if chosen := os.environ.get("CMAKE_BUILD_PARALLEL_LEVEL"):
         if not re.fullmatch(r"0*[1-9][0-9]{0,5}", chosen):
             sys.exit(f"assize: CMAKE_BUILD_PARALLEL_LEVEL is '{chosen}'; expected a number from 1")
         return int(chosen)
     memory = available_memory()
-    if memory < PER_COMPILER:  # This is no error, because swap space may be enough.
-        print(f"assize: warning: one compiler needs up to {PER_COMPILER // GIB} GiB of memory, but "
+    gib = GCC_GIB if compiler == "GNU" else CLANG_GIB
+    if memory < gib * GIB:  # This is no error, because swap space may be enough.
+        print(f"assize: warning: one compiler needs up to {gib} GiB of memory, but "
               f"only {memory * 10 // GIB / 10} GiB is available. If the build is killed, add "
               "memory or swap space, or raise the limit of the container.", file=sys.stderr)
-    return max(1, int(min(usable_cores(), memory / PER_COMPILER)))
+    return max(1, int(min(usable_cores(), memory / GIB / gib)))
 
 
 if __name__ == "__main__":
-    print(build_jobs())
+    print(build_jobs(*sys.argv[1:]))

@@ -18,18 +18,10 @@ assize_events(assize_model facts/events.tsv)
 include(wire/Messages.cmake)
 include(config/Keys.cmake)
 
-# Code that runs only at startup, or for an operator's request.
-assize_unit(assize_model admin -Og)
-assize_unit(assize_model control -O2 FOLDERS controller/kraft coordinator group transaction)
-# The folders on the path of a record are one file, so that the compiler can inline calls between
+assize_precompile(assize_model model/broker/services.h model/facts.h model/metadata/delta.h
+                  model/rpc/client.h model/rpc/server.h sim/simulation.h)
+
+assize_unit(assize_model control controller coordinator group transaction znodes zookeeper)
+# The folders on the path of a record are one unit, so that the compiler can inline calls between
 # them (docs/adr/0012).
-assize_unit(assize_model records -O2 FOLDERS broker client log node replication rpc wire)
-assize_unit(assize_model messages -O1 GENERATED ${message_sources})
-assize_unit(assize_model records -O2 GENERATED ${data_message_sources})
-assize_unit(
-  assize_model admin -Og
-  FOLDERS broker/handlers/admin broker/handlers/coordinators broker/kraft client/admin
-          client/consumer/group group/assignors log/cleaner log/manager log/recovery
-          node/controller)
-assize_unit(assize_model zookeeper -O2 FOLDERS broker/zookeeper controller/zookeeper node/zookeeper
-                                               security znodes zookeeper)
+assize_unit(assize_model records . ${message_sources} "${key_table}")

@@ -15,5 +15,5 @@ assize_library(
 
 include(html/page.cmake)
 
-assize_unit(assize_reports events -O2)
-assize_unit(assize_reports output -Og FOLDERS document json live story)
+target_precompile_headers(assize_reports REUSE_FROM assize_checkers)
+assize_unit(assize_reports reports . "${page_source}")

@@ -34,44 +34,42 @@ assize_library(
   ZLIB::ZLIB)
 assize_events(assize_scenarios plan/events.tsv)
 
-# `./assize run` waits only for the folders that are named here (docs/adr/0020).
-assize_unit(assize_scenarios batch -Og NOT_FOR_RUN)
-assize_unit(assize_scenarios observers -O2 NOT_FOR_RUN FOLDERS batch/observers real/proxy
-                                                               supervisor)
-assize_unit(assize_scenarios plans -Og FOLDERS os plan generate format faults monitor)
-assize_unit(assize_scenarios events -O2 FOLDERS target workloads run plan/records faults/triggers
-                                                monitor/counters)
+assize_precompile(
+  assize_scenarios fstream nlohmann/json.hpp checkers/core/run_config.h model/cluster.h
+  model/facts.h reports/document/document.h reports/trace/event_log.h scenarios/plan/plan.h
+  scenarios/run/run_folder.h)
+
+# `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/adr/0020).
+assize_unit(assize_scenarios plans os plan generate format target workloads faults run monitor)
+assize_unit(assize_scenarios batch NOT_FOR_RUN supervisor batch real testing)
+
+# Only the full program links MPI.
+add_library(assize_mpi STATIC)
+assize_unit(assize_mpi mpi tools/hunt/mpi)
+assize_hold_to_house_rules(assize_mpi)
+if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND)
+  target_link_libraries(assize_mpi PRIVATE MPI::MPI_CXX)
+  target_compile_definitions(assize_mpi PRIVATE ASSIZE_HAS_MPI)
+endif()
 
 # The rest of the program. It is a library only so that tests can link it, and is not installed.
 include(console/BuildInfo.cmake)
-assize_files(sources .cpp console tools cli)
-assize_files(mpi_sources .cpp tools/hunt/mpi)
-assize_files(main_sources .cpp cli/main)
-list(REMOVE_ITEM sources ${mpi_sources} ${main_sources})
-add_library(assize_tools STATIC ${sources} "${build_info_source}")
+add_library(assize_tools STATIC)
+assize_link_hot_units_first(assize_tools)
 assize_hold_to_house_rules(assize_tools)
 target_link_libraries(
   assize_tools
   PUBLIC assize::scenarios nlohmann_json::nlohmann_json
   PRIVATE CLI11::CLI11 OpenSSL::SSL PkgConfig::httplib rdkafka::rdkafka re2::re2
-          simdjson::simdjson tomlplusplus::tomlplusplus yaml-cpp)
+          simdjson::simdjson tomlplusplus::tomlplusplus yaml-cpp::yaml-cpp)
 
-assize_unit(assize_tools tools -Og NOT_FOR_RUN)
-assize_unit(assize_tools sessions -Og NOT_FOR_RUN FOLDERS tools/serve tools/confirm)
-assize_unit(assize_tools gateway -O2 NOT_FOR_RUN FOLDERS tools/serve/gateway tools/serve/live
-                                                         tools/serve/recorder)
-assize_unit(assize_tools run -Og FOLDERS console tools/run cli)
-assize_unit(assize_tools commands -Og NOT_FOR_RUN FOLDERS cli/commands)
-assize_unit(assize_tools run -Og FOLDERS cli/commands/run)
+target_precompile_headers(assize_tools REUSE_FROM assize_scenarios)
 
-# Only the full program links MPI.
-add_library(assize_mpi STATIC ${mpi_sources})
-assize_hold_to_house_rules(assize_mpi)
-target_include_directories(assize_mpi PRIVATE "${PROJECT_SOURCE_DIR}")
-if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND)
-  target_link_libraries(assize_mpi PRIVATE MPI::MPI_CXX)
-  target_compile_definitions(assize_mpi PRIVATE ASSIZE_HAS_MPI)
-endif()
+file(GLOB command_line CONFIGURE_DEPENDS cli/*.cpp)
+assize_unit(assize_tools run console tools/run cli/commands/run ${command_line})
+assize_unit(assize_tools build_info "${build_info_source}") # It changes when tests are added.
+assize_unit(assize_tools sessions NOT_FOR_RUN tools/serve tools/confirm)
+assize_unit(assize_tools tools NOT_FOR_RUN tools cli/commands)
 
 # The packages contain the component `runtime` (cmake/package).
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME runtime)
@@ -84,12 +82,9 @@ install(
 
 set(revision "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp")
 assize_revision(OUTPUT "${revision}" DEPENDS assize_tools assize_scenarios assize_sim)
-assize_program(
-  assize
-  SOURCES cli/main/assize.cpp "${revision}"
-  DEPENDS assize_tools assize_mpi
-  DESTINATION "${CMAKE_INSTALL_BINDIR}")
-assize_link_optimised_units_first(assize)
+assize_executable(assize cli/main/assize.cpp "${revision}")
+target_link_libraries(assize PRIVATE assize_tools assize_mpi)
+install(TARGETS assize)
 assize_run_program(
   assize-run
   SOURCES cli/main/assize_run.cpp

@@ -12,3 +12,4 @@ assize_library(
   nlohmann_json::nlohmann_json)
 assize_events(assize_sim events.tsv)
 target_include_directories(assize_sim SYSTEM PRIVATE "${utfcpp_INCLUDE_DIR}")
+assize_unit(assize_sim kernel HOT .)

@@ -7,4 +7,3 @@ add_custom_command(
           config/client_security.h config/topic_config.h
   COMMENT "Writing the table of Kafka's configuration keys"
   VERBATIM)
-target_sources(assize_model PRIVATE "${key_table}")

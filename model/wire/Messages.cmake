@@ -50,16 +50,17 @@ list_generated(
   streams)
 set(message_sources ${outputs})
 list(REMOVE_ITEM message_sources ${unused})
-list_generated(data_message_sources data) # Produce and Fetch.
+list(FILTER message_sources INCLUDE REGEX "\\.cpp$")
 
 add_dependencies(assize_model assize_messages)
-target_sources(assize_model PRIVATE ${message_sources})
 set_source_files_properties(${outputs} PROPERTIES GENERATED ON)
 target_include_directories(assize_model PUBLIC "$<BUILD_INTERFACE:${generated}>")
 
-add_library(assize_unused_messages STATIC EXCLUDE_FROM_ALL ${unused})
+set(unused_sources ${unused})
+list(FILTER unused_sources INCLUDE REGEX "\\.cpp$")
+add_library(assize_unused_messages STATIC EXCLUDE_FROM_ALL)
 assize_hold_to_house_rules(assize_unused_messages)
-assize_unit(assize_unused_messages messages -Og)
+assize_unit(assize_unused_messages unused_messages ${unused_sources})
 target_link_libraries(assize_unused_messages PUBLIC assize::model)
 
 # Only headers whose functions are in the installed library.

@@ -11,7 +11,7 @@ namespace {
 
 // The advance widths of the characters U+0020 to U+017F in DejaVu Sans 2.37. The unit is 1/2048 of
 // the font size.
-constexpr std::uint32_t kUnits = 2048;
+constexpr std::uint32_t kUnitsPerEm = 2048;
 constexpr char32_t kFirst = 0x20;
 using Table = std::array<std::uint16_t, 0x160>;
 
@@ -87,13 +87,13 @@ std::uint32_t advance(char32_t character, FontWeight weight) {
         return (bold ? kBoldAdvances : kRegularAdvances)[character - kFirst];
     }
     const auto found = std::ranges::lower_bound(kSymbols, character, {}, &Symbol::character);
-    if (found == std::end(kSymbols) || found->character != character) return kUnits;
+    if (found == std::end(kSymbols) || found->character != character) return kUnitsPerEm;
     return bold ? found->bold : found->regular;
 }
 
 // Returns the width of a character. An invalid UTF-8 byte is as wide as the font size.
 std::uint32_t advance(const sim::Utf8Character& character, FontWeight weight) {
-    return character.is_valid ? advance(character.code, weight) : kUnits;
+    return character.is_valid ? advance(character.code, weight) : kUnitsPerEm;
 }
 
 // Returns true for the characters that XML 1.0 allows (section 2.2), except control characters.
@@ -111,7 +111,7 @@ std::int32_t width_of(std::string_view text, std::int32_t size, FontWeight weigh
         units += advance(next, weight);
         text.remove_prefix(next.bytes);
     }
-    const std::uint32_t points = (units * static_cast<std::uint32_t>(size) + kUnits - 1) / kUnits;
+    const std::uint32_t points = (units * static_cast<std::uint32_t>(size) + kUnitsPerEm - 1) / kUnitsPerEm;
     return static_cast<std::int32_t>(points);
 }
 
@@ -135,7 +135,7 @@ std::string clean(std::string_view text) {
 std::string fitted(std::string_view text, std::int32_t size, FontWeight weight,
                    std::int32_t width) {
     if (width_of(text, size, weight) <= width) return std::string(text);
-    const auto at_most = static_cast<std::uint32_t>(std::max(width, 0)) * kUnits;
+    const auto at_most = static_cast<std::uint32_t>(std::max(width, 0)) * kUnitsPerEm;
     std::uint32_t units = advance(U'\u2026', weight);
     std::size_t kept = 0;
     while (kept < text.size()) {

@@ -46,7 +46,8 @@ set(live_parts
     live.js)
 list(TRANSFORM live_parts PREPEND "${html}/../live/")
 list(APPEND page_parts ${live_parts})
-set(page_source "${CMAKE_CURRENT_BINARY_DIR}/html_page.cpp")
+file(MAKE_DIRECTORY "${PROJECT_BINARY_DIR}/generated/reports")
+set(page_source "${PROJECT_BINARY_DIR}/generated/reports/html_page.cpp")
 add_custom_command(
   OUTPUT "${page_source}"
   COMMAND Python3::Interpreter "${html}/assemble.py" "${page_source}"
@@ -60,5 +61,3 @@ add_custom_command(
 add_custom_target(assize_report_page DEPENDS "${page_source}")
 
 add_dependencies(assize_reports assize_report_page)
-target_sources(assize_reports PRIVATE "${page_source}")
-target_include_directories(assize_reports PRIVATE "${PROJECT_SOURCE_DIR}")

@@ -19,7 +19,7 @@ constexpr sim::Duration kFetchRound = sim::Duration::seconds(1);
 
 using model::metadata::to_wire;
 
-std::string in_braces(const model::metadata::BrokerIds& brokers) {
+std::string broker_set_text(const model::metadata::BrokerIds& brokers) {
     return fmt::format("{{{}}}", fmt::join(to_wire(brokers), " "));
 }
 
@@ -202,8 +202,8 @@ std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
     const auto* state = world_.registration(partition);
     if (!state) return fmt::format("{} does not exist", name);
     if (!state->leader) {
-        return fmt::format("{} has no leader: its ISR is {}{}", name, in_braces(state->isr),
-                           state->elr.empty() ? "" : ", its ELR " + in_braces(state->elr));
+        return fmt::format("{} has no leader: its ISR is {}{}", name, broker_set_text(state->isr),
+                           state->elr.empty() ? "" : ", its ELR " + broker_set_text(state->elr));
     }
     if (!must_be_alive(*state->leader)) {
         return fmt::format("{} is led by {}, which is down", name, world_.name_of(*state->leader));
@@ -212,8 +212,8 @@ std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
         return !must_be_alive(replica) || model::metadata::contains(state->isr, replica);
     });
     if (!in_sync) {
-        return fmt::format("the ISR of {} is {} of {}", name, in_braces(state->isr),
-                           in_braces(state->replicas));
+        return fmt::format("the ISR of {} is {} of {}", name, broker_set_text(state->isr),
+                           broker_set_text(state->replicas));
     }
     if (const auto follower = stalled_follower(partition)) {
         return fmt::format("{} is in the ISR of {}, but has not caught up",
@@ -243,7 +243,7 @@ std::string RecoveryCheck::stuck_moves() const {
         if (dead.empty()) continue;
         moves.push_back(
             fmt::format("{} is still being moved to {}: {} {} down", to_string(partition),
-                        in_braces(model::metadata::without(state->replicas, state->removing)),
+                        broker_set_text(model::metadata::without(state->replicas, state->removing)),
                         fmt::join(dead, " "), dead.size() == 1 ? "is" : "are"));
     }
     return fmt::format("{}", fmt::join(moves, ", "));

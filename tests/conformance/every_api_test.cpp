@@ -22,6 +22,7 @@
 #include "tests/conformance/player.h"
 #include "tests/conformance/request_frame.h"
 #include "tests/conformance/script_file.h"
+#include "tests/source_path.h"
 
 namespace assize::conformance {
 namespace {
@@ -34,7 +35,7 @@ using model::broker::ResourceType;
 using wire::ApiKey;
 using Findings = std::vector<std::string>;
 
-const std::string kOwnFolder = ASSIZE_CONFORMANCE_FOLDER;
+const std::string kOwnFolder = source_path("tests/conformance");
 
 // The users. The nodes and the setup use "admin".
 const std::string kNoLogin = "";

@@ -13,11 +13,12 @@
 #include "tests/conformance/apart.h"
 #include "tests/conformance/script_damage.h"
 #include "tests/conformance/script_file.h"
+#include "tests/source_path.h"
 
 namespace assize::conformance {
 namespace {
 
-const std::filesystem::path kFolder = ASSIZE_CONFORMANCE_FOLDER;
+const std::filesystem::path kFolder = source_path("tests/conformance");
 
 /// Returns the reasons of exceptions.txt by script. A line is `area/name reason`.
 std::map<std::string, std::string> exceptions() {

@@ -1,9 +1,9 @@
 # The preset `coverage`: gcov counts the lines and branches of model/ in the program
-# (docs/coverage.md). All other folders get the flags of `release`, so ccache has their objects.
+# (docs/coverage.md). All other folders get the flags of `gcc`, so ccache has their objects.
 #
-# Requires: the targets exist, and assize_unit() has given -Og to the units of model/. With more
-# optimisation, lines that are never executed share a counter with others, or vanish.
-target_compile_options(assize_model PRIVATE --coverage -fprofile-filter-files=model/
+# With more optimisation than -Og, lines that are never executed share a counter with others, or
+# vanish.
+target_compile_options(assize_model PRIVATE -Og --coverage -fprofile-filter-files=model/
                                             -fprofile-exclude-files=generated/)
 target_link_options(assize_model INTERFACE --coverage)
 

@@ -1,16 +1,19 @@
 #!/usr/bin/env python3
-"""Runs probes in different environments. All must print the same.
+"""Runs the programs of several builds in different environments. All must give the same traces.
 
-    determinism_test.py PROBE...
+    determinism_test.py BIN_FOLDER...
 """
 
+import json
 import os
 import subprocess
 import sys
+import tempfile
 import unittest
 from pathlib import Path
 
-PROBES = [Path(argument) for argument in sys.argv[1:]]
+PROBES = [Path(folder, "determinism_probe") for folder in sys.argv[1:]]
+PROGRAMS = [Path(folder, "assize") for folder in sys.argv[1:]]
 
 # The results of libm can differ between types of processors, because glibc selects its functions by
 # CPU features. This setting simulates a part of that.
@@ -34,7 +37,20 @@ def ways_to_run() -> dict[str, tuple[list[str], dict[str, str]]]:
     return ways
 
 
+def trace_hash(*command: object) -> str:
+    with tempfile.TemporaryDirectory() as folder:
+        done = subprocess.run([*command, "--seed", "1", "--json"], cwd=folder,
+                              stdout=subprocess.PIPE)
+    return json.loads(done.stdout)["trace_hash"]
+
+
 class Determinism(unittest.TestCase):
+    def test_every_build_draws_the_same_plans_and_runs_them_alike(self):
+        for command in (["run", "leader_crash"], ["run", "acks_one_loses"],
+                        ["hunt", "--runs", "20", "--budget", "1h", "--no-shrink"]):
+            hashes = {program: trace_hash(program, *command) for program in PROGRAMS}
+            self.assertEqual(len(set(hashes.values())), 1, (command, hashes))
+
     def test_every_build_prints_the_same_wherever_it_runs(self):
         answers: dict[str, list[str]] = {}
         for probe in PROBES:

@@ -3,37 +3,34 @@
 # By default they are linked with a main function that replays corpus/<name>, as a normal test. The
 # preset `fuzz` links libFuzzer instead, which searches for new inputs (docs/building.md).
 
-# assize_fuzz(NAME LABEL <label> SOURCES ... DEPENDS ...)
-#
-# Adds the program <NAME>_fuzz and the test that replays corpus/<NAME>.
-function(assize_fuzz name)
-  cmake_parse_arguments(PARSE_ARGV 1 arg "" "LABEL" "SOURCES;DEPENDS")
-  add_executable(${name}_fuzz ${arg_SOURCES})
-  assize_hold_to_house_rules(${name}_fuzz)
-  target_include_directories(${name}_fuzz PRIVATE "${PROJECT_SOURCE_DIR}")
-  target_link_libraries(${name}_fuzz PRIVATE ${arg_DEPENDS})
-  set(corpus "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
+add_library(assize_fuzz_replay STATIC)
+assize_hold_to_house_rules(assize_fuzz_replay)
+assize_unit(assize_fuzz_replay replay replay.cpp)
+target_link_libraries(assize_fuzz_replay PRIVATE assize::sim)
+
+# Adds the program <name>_fuzz and the test that replays corpus/<name>.
+function(assize_fuzz name label)
+  assize_test_program(${name}_fuzz ${name}_fuzz.cpp)
+  set(arguments "${CMAKE_CURRENT_SOURCE_DIR}/corpus/${name}")
   if(CMAKE_CXX_FLAGS MATCHES "-fsanitize=fuzzer-no-link")
     target_link_options(${name}_fuzz PRIVATE -fsanitize=fuzzer)
-    add_test(NAME ${name}_fuzz COMMAND ${name}_fuzz -runs=20000 -seed=1 -max_len=4096
-                                       "${CMAKE_CURRENT_BINARY_DIR}/${name}_found" "${corpus}")
-    file(MAKE_DIRECTORY "${CMAKE_CURRENT_BINARY_DIR}/${name}_found")
+    set(found "${CMAKE_CURRENT_BINARY_DIR}/${name}_found")
+    file(MAKE_DIRECTORY "${found}")
+    list(PREPEND arguments -runs=20000 -seed=1 -max_len=4096 "${found}")
   else()
-    target_sources(${name}_fuzz PRIVATE replay.cpp)
-    add_test(NAME ${name}_fuzz COMMAND ${name}_fuzz "${corpus}")
+    target_link_libraries(${name}_fuzz PRIVATE assize_fuzz_replay)
   endif()
-  set_tests_properties(${name}_fuzz PROPERTIES LABELS ${arg_LABEL} TIMEOUT ${ASSIZE_TEST_TIMEOUT})
-  if(NOT TARGET fuzz_tests)
-    add_custom_target(fuzz_tests)
-  endif()
-  add_dependencies(fuzz_tests ${name}_fuzz)
+  assize_command_test(${name}_fuzz ${label} $<TARGET_FILE:${name}_fuzz> ${arguments})
 endfunction()
 
-assize_fuzz(audit LABEL fuzz_slow SOURCES audit_fuzz.cpp DEPENDS assize_tools)
-assize_fuzz(control LABEL fuzz SOURCES control_fuzz.cpp DEPENDS assize_tools
-            nlohmann_json::nlohmann_json)
-assize_fuzz(gateway LABEL fuzz_slow SOURCES gateway_fuzz.cpp DEPENDS assize_tools)
-assize_fuzz(jute LABEL fuzz SOURCES jute_fuzz.cpp DEPENDS assize::model)
-assize_fuzz(login LABEL fuzz SOURCES login_fuzz.cpp DEPENDS assize::model)
-assize_fuzz(records LABEL fuzz SOURCES records_fuzz.cpp DEPENDS assize::model)
-assize_fuzz(wire LABEL fuzz SOURCES wire_fuzz.cpp DEPENDS assize_all_messages)
+set(test_headers model_test_headers)
+assize_fuzz(jute fuzz)
+assize_fuzz(login fuzz)
+assize_fuzz(records fuzz)
+assize_fuzz(wire fuzz)
+target_link_libraries(wire_fuzz PRIVATE assize_all_messages)
+
+set(test_headers scenarios_test_headers)
+assize_fuzz(audit fuzz_slow)
+assize_fuzz(control fuzz)
+assize_fuzz(gateway fuzz_slow)

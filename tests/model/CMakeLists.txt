@@ -1,33 +1,43 @@
+assize_test_headers(
+  assize::model nlohmann/json.hpp rapidcheck/gtest.h model/facts.h model/log/partition_log.h
+  model/metadata/delta.h model/rpc/client.h model/rpc/server.h model/wire/messages/fetch.h
+  model/wire/messages/metadata.h model/wire/messages/produce.h sim/simulation.h)
+
+# All messages of the schema in one table, without their types.
+set(all_messages "${PROJECT_BINARY_DIR}/generated/tests/all_messages.cpp")
+add_custom_command(
+  OUTPUT "${all_messages}"
+  COMMAND Python3::Interpreter -B "${schema}/generate.py" --registry "${all_messages}"
+  DEPENDS ${schema_files}
+  COMMENT "Writing the table of all messages"
+  VERBATIM)
+assize_test_library(assize_all_messages wire/any_message.cpp wire/hex.cpp "${all_messages}")
+target_link_libraries(assize_all_messages PUBLIC assize_unused_messages)
+
+# These tests compare the model with kafka-python, an independent implementation.
+assize_test_program(wire_tool wire/wire_tool.cpp)
+target_link_libraries(wire_tool PRIVATE assize_all_messages)
+assize_script_test(model_wire_python_kafka SCRIPT wire/python_kafka_test.py LABEL model
+                   ARGUMENTS $<TARGET_FILE:wire_tool>)
+assize_test_program(records_tool wire/records_tool.cpp)
+assize_script_test(model_records_python_kafka SCRIPT wire/python_kafka_records_test.py LABEL model
+                   ARGUMENTS $<TARGET_FILE:records_tool>)
+assize_test_program(assignor_tool group/assignors/assignor_tool.cpp)
+assize_script_test(model_assignors_python_kafka LABEL model ARGUMENTS $<TARGET_FILE:assignor_tool>
+                   SCRIPT group/assignors/python_kafka_assignors_test.py)
+
 assize_test(
   model_test
   LABEL model
-  SOURCES
-  types_test.cpp
-  planted_bug_test.cpp
-  DEPENDS
-  assize::model)
+  DEPENDS assize::checkers assize_all_messages lz4::lz4 Snappy::snappy
+  SLOW "ControllerQuorumTest.*_after_any_crashes"
+       "RaftEventSimulationTest.progress_*"
+       "RaftEventSimulationTest.random_*")
+assize_unit(model_test cluster cluster client)
+assize_unit(model_test controller controller metadata group/assignors group/modern)
+assize_unit(model_test broker broker coordinator group replication transaction)
+assize_unit(model_test records .)
 
-add_subdirectory(wire)
-add_subdirectory(config)
-add_subdirectory(security)
-add_subdirectory(rpc)
-add_subdirectory(zookeeper)
-add_subdirectory(zookeeper/zab)
-add_subdirectory(metadata)
-add_subdirectory(log)
-add_subdirectory(replication)
-add_subdirectory(coordinator)
-add_subdirectory(group)
-add_subdirectory(group/assignors)
-add_subdirectory(group/classic)
-add_subdirectory(group/modern)
-add_subdirectory(transaction)
-add_subdirectory(zk)
-add_subdirectory(controller)
-add_subdirectory(controller/kraft)
-add_subdirectory(controller/zookeeper)
-add_subdirectory(broker)
-add_subdirectory(client)
-add_subdirectory(client/groups)
-add_subdirectory(cluster)
-add_subdirectory(cluster/zookeeper)
+assize_script_test(model_wire_schema SCRIPT wire/schema_test.py LABEL model ARGUMENTS "${schema}")
+assize_script_test(new_leader SCRIPT replication/new_leader_test.py LABEL cli
+                   ARGUMENTS $<TARGET_FILE:assize>)

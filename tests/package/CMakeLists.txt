@@ -1,5 +1,6 @@
 # Installs the build, and builds and runs a project that knows only the install directory.
 set(prefix "${CMAKE_CURRENT_BINARY_DIR}/prefix")
+assize_label_needs(house_slow assize assize-bench)
 
 add_test(NAME package_installs COMMAND "${CMAKE_COMMAND}" -D "BUILD=${PROJECT_BINARY_DIR}" -D
                                        "PREFIX=${prefix}" -P

@@ -30,7 +30,4 @@ assize_script_test(peers_python_libraries SCRIPT python_libraries_test.py LABEL 
 set_tests_properties(peers_client_libraries peers_kafkajs peers_python_libraries
                      PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 3600)
 
-# The cost makes ctest start the longest tests early. At the end, they would leave cores idle.
-set_tests_properties(peers_kafka_features peers_reproductions PROPERTIES COST 600)
-
 assize_script_test(client_libraries_page SCRIPT client_libraries_test.py LABEL house)

@@ -85,7 +85,7 @@ def swarm(_) -> bool:
 
 
 def corpora(_) -> bool:
-    build("asan", "fuzz_tests")
+    build("asan", "fuzz_tests", "fuzz_slow_tests")
     return ctest("asan", "--label-regex", "^fuzz")
 
 
@@ -100,7 +100,7 @@ def threads(_) -> bool:
 
 
 def fuzz(options: argparse.Namespace) -> bool:
-    programs = build("fuzz", "fuzz_tests")
+    programs = build("fuzz", "fuzz_tests", "fuzz_slow_tests")
 
     def search(corpus: Path) -> bool:
         found = OUT / f"{corpus.name}_found"

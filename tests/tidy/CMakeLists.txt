@@ -3,16 +3,9 @@ assize_script_test(tidy_catches_what_is_planted SCRIPT tidy_test.py LABEL house)
 assize_script_test(format SCRIPT format.py LABEL house)
 assize_script_test(each_guard_has_an_invariant SCRIPT guards_test.py LABEL house)
 
-# Only for the few large units of the preset `release`: source by source it takes too long.
-if(CMAKE_UNITY_BUILD AND CMAKE_EXPORT_COMPILE_COMMANDS AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-  assize_script_test(clang_accepts_the_program SCRIPT clang_syntax.py LABEL house_slow ARGUMENTS
-                     "${PROJECT_BINARY_DIR}")
-  # The cost makes ctest start this long test early. At the end, it would leave other cores idle.
-  set_tests_properties(clang_accepts_the_program PROPERTIES COST 300)
-endif()
-
 # All headers of the libraries. Also the sources of sim/, which is the base of all others.
-set(alone "$<JOIN:$<FILTER:$<TARGET_PROPERTY:assize_sim,SOURCES>,INCLUDE,/sim/[a-z_/]+.cpp$>,\n>\n")
+assize_files(sim_sources .cpp ../../sim)
+set(alone "$<JOIN:${sim_sources},\n>\n")
 foreach(library sim model checkers reports scenarios)
   string(APPEND alone "$<JOIN:$<TARGET_PROPERTY:assize_${library},HEADER_SET>,\n>\n")
 endforeach()

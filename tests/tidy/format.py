@@ -9,7 +9,7 @@ from pathlib import Path
 
 import tidy
 
-VERSION = 14  # Other versions break some lines differently.
+VERSION = 19  # Other versions break some lines differently.
 SKIPPED = 77
 
 ROOT = Path(__file__).resolve().parents[2]

@@ -21,7 +21,7 @@ sys.path.insert(0, str(Path(__file__).resolve().parents[2] / "cmake"))
 from build_jobs import build_jobs
 
 INCLUDE = re.compile(r'^#include ["<](.+?)[">]', re.MULTILINE)
-CLANG = ["clang++", "-std=c++20", "-Wno-pragma-once-outside-header"]
+CLANG = ["clang++-19", "-std=c++20", "-Wno-pragma-once-outside-header"]
 # The cost of parsing a header of a library, in bytes of our own headers.
 LIBRARY_HEADER_COST = 30_000
 
@@ -71,7 +71,7 @@ class Headers:
         command += ["-xc++-header", "-fpch-instantiate-templates", "-o", output] if is_base else [
             "-fsyntax-only"]
         base = self.precompiled.get(self.base(file))
-        # clang 14 can lose a macro in a chain of precompiled headers, so try again without.
+        # clang can lose a macro in a chain of precompiled headers, so try again without.
         for start in [["-include-pch", base], []] if base else [[]]:
             done = subprocess.run([*command, *start, stub], capture_output=True, text=True)
             if done.returncode == 0:

@@ -92,10 +92,8 @@ def twins(found: list[Name]) -> Iterator[tuple[Name, Name]]:
         if not name.space and name.word.startswith("main("):  # Each program has its own.
             continue
         folder = name.path.partition("/")[0]
-        if folder == "tests":  # The tests of each folder are a separate program.
+        if folder == "tests":  # The compiler reports a clash between the folders of a unit.
             folder = name.path.rpartition("/")[0]
-            if not name.hidden:
-                continue
         where = folder if name.hidden else ""
         first = first_of.setdefault((where, name.space, name.word), name)
         if first.path != name.path and not (name.aliased and name.aliased == first.aliased):

@@ -21,21 +21,29 @@ USAGE, INTERNAL, CANNOT_WRITE = 64, 70, 74  # As in scenarios/run/exit_code.h.
 
 # Replacements for the tools. They log to $TREE/calls and read files that tests create: `absent`
 # (packages that are not installed), `broken` (the build fails), `changed` (the build has work),
-# `slow` (the build stays in its second step for as long as the file exists).
+# `slow` (the build stays in its second step for as long as the file exists), `locked` (the next
+# installation does not get apt's lock), `sudoer` (sudo needs no password).
 TOOLS = {
     "dpkg-query": """
         shift 2
         for package; do
             grep -qx "$package" $TREE/absent 2>/dev/null || echo "installed $package"
         done""",
-    "apt-get": 'echo "apt-get $*" >>$TREE/calls; [ $1 = update ] || rm -f $TREE/absent',
-    "sudo": '[ -e $TREE/sudoer ] || exit 1; shift; echo "sudo $*" >>$TREE/calls; exec "$@"',
+    "apt-get": """
+        echo "apt-get $*" >>$TREE/calls
+        [ $1 != update ] || exit 0
+        if rm $TREE/locked 2>/dev/null; then echo 'E: Could not get lock /lock.' >&2; exit 100; fi
+        rm -f $TREE/absent""",
+    "sudo": """
+        if [ "$1" != -n ] && read password && [ $password = secret ]; then touch $TREE/sudoer; fi
+        [ -e $TREE/sudoer ] || exit 1
+        shift; echo "sudo $*" >>$TREE/calls; exec "$@" """,
     "ninja": """
-        case $4 in assize*) [ -e "$2/bin/$4" ] || exit 0 ;; esac
+        case $6 in assize*) [ -e "$2/bin/$6" ] || exit 0 ;; esac
         [ -e $TREE/changed ] || echo 'ninja: no work to do.'""",
     "systemctl": 'echo "systemctl $*" >>$TREE/calls',
     "nproc": "cat $TREE/cores 2>/dev/null || echo 2",
-    "ctest": 'echo "ctest $*"; echo $CTEST_PARALLEL_LEVEL >$TREE/test_jobs',
+    "ctest": 'shift 2; echo "ctest $*"; echo $CTEST_PARALLEL_LEVEL >$TREE/test_jobs',
     "cmake": """
         if [ "$1" = -S ]; then [ -e "$2/CMakePresets.json" ] || exit 1; shift 2; fi
         echo "cmake $*" >>$TREE/calls
@@ -47,7 +55,8 @@ TOOLS = {
         sleep 0.05
         rmdir $TREE/building
         if [ -e $TREE/broken ]; then echo "a.cpp:1: error: no"; exit 1; fi
-        mkdir -p $TREE/build/release/bin
+        mkdir -p $TREE/build/release/bin $TREE/build/release/tests
+        echo cli model model_slow peers >$TREE/build/release/tests/labels.txt
         case "$*" in
             --fresh* | /*) echo $CMAKE_BUILD_PARALLEL_LEVEL >$TREE/build/release/jobs.txt; exit ;;
             *assize-run) program=$TREE/build/release/bin/assize-run ;;
@@ -85,8 +94,11 @@ class Tree(unittest.TestCase):
         tree.chmod(0o777)
         shutil.copy(ROOT / "assize", tree)
         (tree / "packages.txt").write_text("# Build\ncmake\n\nlibfmt-dev  # formats\n\n"
-                                           "# Packages\npatchelf\n\n"
-                                           "# Tests\nclang\n\n# Peers\nmaven\n")
+                                           "# Tests\nclang\n\n# Packages\npatchelf\n\n"
+                                           "# Long checks\ngcovr\n\n# Peers\nmaven\n")
+        (tree / "tests").mkdir()
+        for name in "select_tests.py", "durations.txt":
+            shutil.copy(ROOT / "tests" / name, tree / "tests")
         (tree / "CMakePresets.json").touch()
         # The copy reads /proc and /sys below `machine`, where tests create the files.
         self.machine = self.folder / "machine"
@@ -108,7 +120,8 @@ class Tree(unittest.TestCase):
         }
 
     def run_it(self, *arguments, cwd=None, **options):
-        return subprocess.run(**self.command(*arguments, **options), cwd=cwd)
+        return subprocess.run(**self.command(*arguments, **options), cwd=cwd,
+                              stdin=subprocess.DEVNULL)
 
     def calls(self) -> list[str]:
         """Returns the calls since the last use of this function."""
@@ -155,7 +168,7 @@ class Build(Tree):
                         arguments="--json bench kernel")
         configure, build = self.calls()
         self.assertEqual(configure, CONFIGURES_TESTS)
-        self.assertTrue(build.endswith("--target programs"))
+        self.assertTrue(build.endswith("--target assize assize-bench"))
 
     def test_the_next_call_is_quiet_and_calls_nothing(self):
         self.run_it("doctor")
@@ -210,18 +223,24 @@ class Build(Tree):
         answer = self.run_it("run", "a  b", "*", "")
         self.assert_ran(answer, said=SAYS_CONFIGURING, arguments="run a  b * ")
 
-    def test_tests_build_all_and_hand_on_to_ctest(self):
+    def test_tests_build_their_programs_and_hand_on_to_ctest(self):
         answer = self.run_it("test", "-R", "storm")
         self.assertEqual((answer.returncode, answer.stdout),
-                         (0, "ctest --preset release -R storm\n"))
+                         (0, "ctest -L ^(cli|model)$ -R storm\n"))
         configure, build = self.calls()
         self.assertEqual(configure, CONFIGURES_TESTS)
-        self.assertTrue(build.endswith("--target all"))
+        self.assertTrue(build.endswith("--target cli_tests model_tests"))
+
+    def test_a_label_builds_only_its_own_programs(self):
+        self.run_it("test", "-L", "model")
+        self.assertTrue(self.calls()[-1].endswith("--target model_tests"))
+        self.assertEqual((self.run_it("test", "-L", "modle").returncode, self.calls()), (USAGE, []))
 
     def test_all_adds_the_slow_tests_and_peers_includes_them(self):
         self.assertEqual(self.run_it("test", "--all", "-L", "slow").stdout,
-                         "ctest --preset all -L slow\n")
-        self.assertEqual(self.run_it("test", "--peers", "--all").stdout, "ctest --preset peers\n")
+                         "ctest -L ^(model_slow)$\n")
+        self.assertEqual(self.run_it("test", "--peers", "--all").stdout,
+                         "ctest -L ^(cli|model|model_slow|peers)$\n")
 
     def test_a_build_folder_gets_tests_when_they_are_wanted_and_keeps_them(self):
         self.run_it("doctor")
@@ -262,8 +281,8 @@ class Jobs(Tree):
         self.assertEqual(int((self.tree / "build/release/jobs.txt").read_text()), jobs)
         return jobs
 
-    def test_each_job_has_a_core_and_4_gib(self):
-        for cores, gib, jobs in (2, 23, 2), (16, 15.5, 3), (16, 16, 4), (8, 4, 1), (1, 64, 1):
+    def test_each_job_has_a_core_and_its_memory(self):
+        for cores, gib, jobs in (2, 23, 2), (16, 9.9, 3), (16, 10, 4), (8, 2.5, 1), (1, 64, 1):
             self.give(cores=cores, gib=gib)
             self.assertEqual(self.jobs(), jobs, (cores, gib))
             self.assertNotIn("warning", self.answer.stderr)
@@ -271,10 +290,10 @@ class Jobs(Tree):
     def test_the_limits_of_cgroup_v2_count(self):
         for jobs, files in (
                 (32, {"a/b/memory.max": "max", "a/b/cpu.max": "max 100000"}),
-                (2, {"a/b/memory.max": 9 * self.GIB}),
-                (2, {"a/b/memory.max": "max", "a/b/memory.high": 9 * self.GIB}),
-                (3, {"a/b/memory.max": 64 * self.GIB, "a/memory.max": 12 * self.GIB}),
-                (2, {"memory.max": 16 * self.GIB, "memory.stat":
+                (2, {"a/b/memory.max": 6 * self.GIB}),
+                (2, {"a/b/memory.max": "max", "a/b/memory.high": 6 * self.GIB}),
+                (3, {"a/b/memory.max": 64 * self.GIB, "a/memory.max": 8 * self.GIB}),
+                (2, {"memory.max": 12 * self.GIB, "memory.stat":
                      f"anon {3 * self.GIB}\nfile {9 * self.GIB}\nshmem {2 * self.GIB}\n"
                      f"anon_thp {3 * self.GIB}\nactive_anon {3 * self.GIB}"}),
                 (3, {"a/cpu.max": "250000 100000"}),
@@ -287,8 +306,8 @@ class Jobs(Tree):
         for jobs, files in (
                 (32, {"memory/memory.limit_in_bytes": 9223372036854771712,
                       "cpu/cpu.cfs_quota_us": -1} | period),
-                (2, {"memory/docker/1/memory.limit_in_bytes": 9 * self.GIB}),
-                (3, {"memory/memory.limit_in_bytes": 16 * self.GIB, "memory/memory.stat":
+                (2, {"memory/docker/1/memory.limit_in_bytes": 6 * self.GIB}),
+                (3, {"memory/memory.limit_in_bytes": 12 * self.GIB, "memory/memory.stat":
                      f"rss {self.GIB}\ntotal_cache {9 * self.GIB}\ntotal_rss {4 * self.GIB}"}),
                 (4, {"cpu/cpu.cfs_quota_us": 400000} | period)):
             self.give(cores=32, gib=256, files=files,
@@ -296,13 +315,13 @@ class Jobs(Tree):
             self.assertEqual(self.jobs(), jobs, files)
 
     def test_too_little_memory_is_a_warning_only_when_there_is_something_to_build(self):
-        self.give(cores=8, gib=64, files={"memory.max": 4 * self.GIB - 1})
+        self.give(cores=8, gib=64, files={"memory.max": 5 * self.GIB // 2 - 1})
         self.assertEqual(self.jobs(), 1)
-        self.assertIn("needs up to 4 GiB of memory, but only 3.9 GiB is", self.answer.stderr)
+        self.assertIn("needs up to 2.5 GiB of memory, but only 2.4 GiB is", self.answer.stderr)
         self.assert_ran(self.run_it("doctor"), said="")
 
     def test_the_user_can_choose_more_or_fewer_jobs(self):
-        self.give(cores=8, gib=16)
+        self.give(cores=8, gib=10)
         for level, jobs in ("1", 1), ("12", 12), ("", 4):
             self.assertEqual(self.jobs(f"CMAKE_BUILD_PARALLEL_LEVEL={level}"), jobs)
 
@@ -319,17 +338,18 @@ class Jobs(Tree):
             self.assertEqual(len(self.called), calls, gib)
 
     def test_the_tests_have_the_same_limit_unless_the_user_chooses_one(self):
-        self.give(cores=8, gib=12)
+        self.give(cores=8, gib=8)
         for variables, jobs in ([], "3\n"), (["CTEST_PARALLEL_LEVEL=7"], "7\n"):
             self.run_it("test", prefix=["env", *variables])
             self.assertEqual((self.tree / "test_jobs").read_text(), jobs)
 
     def test_the_real_cmake_puts_compilers_and_linkers_into_a_pool_of_that_size(self):
-        self.give(cores=16, gib=13)
+        self.give(cores=16, gib=8)
         shutil.copy(ROOT / "cmake/AssizeJobs.cmake", self.tree / "cmake")
         (self.tree / "main.cpp").touch()
         (self.tree / "CMakeLists.txt").write_text(
             "cmake_minimum_required(VERSION 3.25)\nproject(p CXX)\n"
+            "set(CMAKE_CXX_COMPILER_ID Clang)\n"
             "include(cmake/AssizeJobs.cmake)\nadd_executable(p main.cpp)\n")
         (self.folder / "tools/ninja").unlink()
         build = self.tree / "build"
@@ -413,11 +433,13 @@ class Packages(Tree):
         return ["setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"]
 
     def test_what_only_tests_need_is_installed_for_them(self):
-        (self.tree / "absent").write_text("clang\n")
+        (self.tree / "absent").write_text("clang\ngcovr\npatchelf\n")
         (self.tree / "sudoer").touch()
         self.assert_ran(self.run_it("doctor"), said=SAYS_CONFIGURING)
         answer = self.run_it("test")
         self.assertEqual(answer.stderr, "assize: installing clang\n" + SAYS_CONFIGURING)
+        (self.tree / "absent").write_text("gcovr\nmaven\npatchelf\n")
+        self.assertEqual(self.run_it("test", "--all").stderr, "assize: installing gcovr patchelf\n")
 
     def write_package_scripts(self, optimise: str):
         for name, body in ("build.py", 'echo "$2/assize.whl from $1"'), ("optimise.py", optimise):
@@ -460,9 +482,9 @@ class Packages(Tree):
         (self.tree / "absent").write_text("maven\n")
         (self.tree / "sudoer").touch()
         self.assertEqual(self.run_it("test").stderr, SAYS_CONFIGURING)
-        answer = self.run_it("test", "-R", "java", "--peers")
+        answer = self.run_it("test", "-L", "peers", "--peers")
         self.assertEqual((answer.stderr, answer.stdout),
-                         ("assize: installing maven\n", "ctest --preset peers -R java\n"))
+                         ("assize: installing maven\n", "ctest -L ^(peers)$\n"))
 
     @unittest.skipUnless(os.geteuid() == 0, "only root is root")
     def test_root_installs_what_is_missing(self):
@@ -485,6 +507,20 @@ class Packages(Tree):
         answer = self.run_it("doctor", prefix=self.as_nobody())
         self.assert_ran(answer, said="assize: installing libfmt-dev\n" + SAYS_CONFIGURING)
         self.assertIn("apt-get install --yes --no-install-recommends libfmt-dev", self.calls())
+
+    def test_a_user_on_a_terminal_can_enter_the_password(self):
+        keyboard, terminal = pty.openpty()
+        self.addCleanup(os.close, keyboard)
+        self.addCleanup(os.close, terminal)
+        os.write(keyboard, b"secret\n")
+        answer = subprocess.run(**self.command("doctor", prefix=self.as_nobody()), stdin=terminal)
+        self.assert_ran(answer, said="assize: installing libfmt-dev\n" + SAYS_CONFIGURING)
+
+    def test_the_installation_waits_for_the_lock_of_apt(self):
+        (self.tree / "sudoer").touch()
+        (self.tree / "locked").touch()
+        self.assert_ran(self.run_it("doctor"), said="assize: installing libfmt-dev\n"
+                        "assize: waiting for another program that uses apt\n" + SAYS_CONFIGURING)
 
     def test_a_user_without_sudo_is_told_the_one_command(self):
         answer = self.run_it("doctor", prefix=self.as_nobody())

@@ -1,10 +1,6 @@
 # The program that plays scripts to a real Kafka: see ../README.md.
-add_executable(conformance_real comparison.cpp conformance_real.cpp random_request.cpp
-                                random_script.cpp real_node.cpp socket_cluster.cpp)
-assize_hold_to_house_rules(conformance_real)
+assize_test_program(conformance_real .)
 target_link_libraries(conformance_real PRIVATE assize_conformance assize::scenarios CLI11::CLI11)
-target_compile_definitions(conformance_real
-                           PRIVATE "ASSIZE_CONFORMANCE_REAL_FOLDER=\"${CMAKE_CURRENT_SOURCE_DIR}\"")
 
 set(programs $<TARGET_FILE:assize> $<TARGET_FILE:conformance_real> $<TARGET_FILE:conformance>)
 assize_script_test(conformance_random SCRIPT conformance_real_test.py LABEL conformance ARGUMENTS

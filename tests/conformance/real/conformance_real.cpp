@@ -17,6 +17,7 @@
 #include "tests/conformance/real/comparison.h"
 #include "tests/conformance/real/random_script.h"
 #include "tests/conformance/real/real_node.h"
+#include "tests/source_path.h"
 
 namespace assize::conformance {
 namespace {
@@ -27,7 +28,7 @@ constexpr int kWrongUse = 64;
 constexpr int kBadFile = 65;
 constexpr int kNoNode = 70;
 
-const std::filesystem::path kToolFolder = ASSIZE_CONFORMANCE_REAL_FOLDER;
+const std::filesystem::path kToolFolder = source_path("tests/conformance/real");
 
 struct RealOptions {
     std::uint64_t seed = 1;

@@ -14,6 +14,7 @@
 #include "tests/model/client/fake_cluster.h"
 #include "tests/model/client/fake_transactions.h"
 #include "tests/transcript.h"
+#include "tests/source_path.h"
 
 namespace assize::model::client {
 namespace {
@@ -153,7 +154,7 @@ class Transactions : public testing::TestWithParam<const char*> {};
 
 TEST_P(Transactions, go_as_their_transcript_tells) {
     TransactionsStory story;
-    expect_transcript(fmt::format("{}/{}.txt", TRANSCRIPTS, GetParam()), std::ref(story));
+    expect_transcript(fmt::format("{}/{}.txt", source_path("tests/model/client/transactions"), GetParam()), std::ref(story));
 }
 
 INSTANTIATE_TEST_SUITE_P(Stories, Transactions,

@@ -17,6 +17,7 @@
 #include "sim/simulation.h"
 #include "tests/model/group/consumers.h"
 #include "tests/transcript.h"
+#include "tests/source_path.h"
 
 namespace assize::model::group {
 namespace {
@@ -158,7 +159,7 @@ private:
 
 void expect_facts(const std::string& name) {
     TracedGroup group;
-    expect_transcript(TRANSCRIPTS "/" + name + ".txt",
+    expect_transcript(source_path("tests/model/group/transcripts/") + name + ".txt",
                       [&](const auto& words) { return group(words); });
 }
 

@@ -15,6 +15,7 @@
 #include "tests/model/log/cleaner/clean_all.h"
 #include "tests/model/log/log_world.h"
 #include "tests/model/log/transactional_verbs.h"
+#include "tests/source_path.h"
 
 namespace assize::model::log {
 namespace {
@@ -231,7 +232,7 @@ class LogTranscript : public testing::TestWithParam<const char*> {};
 
 TEST_P(LogTranscript, matches_the_recorded_transcript) {
     expect_transcript(
-        fmt::format("{}/{}.txt", TRANSCRIPTS, GetParam()),
+        fmt::format("{}/{}.txt", source_path("tests/model/log/transcripts"), GetParam()),
         [story = std::make_shared<LogStory>()](const Words& words) { return (*story)(words); });
 }
 

@@ -11,6 +11,7 @@
 #include "model/planted_bug_list.h"
 #include "tests/model/transaction/coordinator_world.h"
 #include "tests/transcript.h"
+#include "tests/source_path.h"
 
 namespace assize::model::transaction {
 namespace {
@@ -166,7 +167,7 @@ class CoordinatorTranscript : public testing::TestWithParam<const char*> {};
 
 TEST_P(CoordinatorTranscript, matches_the_recorded_transcript) {
     CoordinatorStory story;
-    expect_transcript(std::string(TRANSCRIPTS "/") + GetParam() + ".txt",
+    expect_transcript(source_path("tests/model/transaction/transcripts/") + GetParam() + ".txt",
                       [&](const Words& words) { return story(words); });
 }
 

@@ -8,6 +8,7 @@
 #include "model/wire/frame.h"
 #include "tests/model/wire/any_message.h"
 #include "tests/model/wire/hex.h"
+#include "tests/source_path.h"
 
 // Requests of real clients, and responses that they accepted: golden.tsv has one pair per line.
 
@@ -23,7 +24,7 @@ struct Pair {
 };
 
 std::vector<Pair> golden_pairs() {
-    std::ifstream file(GOLDEN_FILE);
+    std::ifstream file(source_path("tests/model/wire/golden.tsv"));
     std::string line;
     std::getline(file, line);
     std::vector<Pair> pairs;

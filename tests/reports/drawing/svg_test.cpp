@@ -11,6 +11,7 @@
 #include "reports/drawing/dot.h"
 #include "reports/drawing/layout.h"
 #include "tests/reports/drawing/sample_timeline.h"
+#include "tests/source_path.h"
 
 namespace assize::reports {
 namespace {
@@ -24,9 +25,9 @@ std::string content_of(const std::filesystem::path& path) {
 
 // With ASSIZE_REWRITE=1, writes it instead: look at the picture before you commit that.
 void expect_golden(const std::string& name, const std::string& content) {
-    const std::filesystem::path path = std::filesystem::path(GOLDEN_FOLDER) / name;
+    const std::filesystem::path path = std::filesystem::path(source_path("tests/reports/drawing/golden")) / name;
     if (std::getenv("ASSIZE_REWRITE") != nullptr) {
-        std::filesystem::create_directories(GOLDEN_FOLDER);
+        std::filesystem::create_directories(source_path("tests/reports/drawing/golden"));
         std::ofstream(path, std::ios::binary) << content;
     }
     EXPECT_EQ(content, content_of(path)) << path << " differs: ASSIZE_REWRITE=1 writes it anew";

@@ -7,12 +7,14 @@
 #include <fstream>
 #include <sstream>
 
+#include "tests/source_path.h"
+
 namespace assize::reports {
 
 void expect_golden(std::string_view name, std::string_view text) {
-    const std::filesystem::path path = std::filesystem::path(GOLDEN_FOLDER) / name;
+    const std::filesystem::path path = std::filesystem::path(source_path("tests/reports/timeline/golden")) / name;
     if (std::getenv("ASSIZE_REWRITE") != nullptr) {
-        std::filesystem::create_directories(GOLDEN_FOLDER);
+        std::filesystem::create_directories(source_path("tests/reports/timeline/golden"));
         std::ofstream(path, std::ios::binary) << text;
     }
     std::ifstream file(path, std::ios::binary);

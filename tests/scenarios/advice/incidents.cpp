@@ -6,11 +6,12 @@
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 
 Plan plan_of_incident(std::string_view name) {
-    return plan_of(read_scenario_in(ASSIZE_INCIDENT_FOLDER, std::string(name)), 1);
+    return plan_of(read_scenario_in(source_path("tests/scenarios/advice/incidents"), std::string(name)), 1);
 }
 
 Plan short_plan_with(std::string_view lines) {

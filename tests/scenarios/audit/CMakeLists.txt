@@ -1,24 +1,4 @@
 # Tests of assize audit.
-assize_test(
-  scenarios_audit_test
-  LABEL scenarios
-  SOURCES
-  cluster/changes_test.cpp
-  cluster/fault_rows_test.cpp
-  cluster/operation_faults_test.cpp
-  cluster/small_cluster_test.cpp
-  read/clients_test.cpp
-  read/containers_test.cpp
-  read/read_files_test.cpp
-  read/terraform_test.cpp
-  report_test.cpp
-  search_test.cpp
-  DEPENDS
-  assize_tools
-  GTest::gmock)
-target_compile_definitions(scenarios_audit_test
-                           PRIVATE ASSIZE_SOURCE_FOLDER="${PROJECT_SOURCE_DIR}")
-
 assize_script_test(audit_command SCRIPT audit_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    SLOW "Answers.test_a_producer_*"
                         "Answers.test_containers_*"
@@ -29,7 +9,7 @@ assize_script_test(audit_of_the_unknown SCRIPT unknown_test.py LABEL cli ARGUMEN
                    $<TARGET_FILE:assize>
                    SLOW "*.test_new_topics_are_audited_*"
                         "*.test_writes_that_stop_*")
-assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL reports ARGUMENTS
+assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
 assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>)

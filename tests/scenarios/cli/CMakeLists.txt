@@ -1,15 +1,3 @@
-assize_test(
-  scenarios_cli_test
-  LABEL cli
-  SOURCES
-  aligned_runs_test.cpp
-  differences_test.cpp
-  limit_guard_test.cpp
-  second_run_test.cpp
-  DEPENDS
-  assize_tools
-  GTest::gmock)
-
 assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    SLOW "Catalogue.test_each_caveat_is_the_only_*"
                         "Catalogue.test_each_open_plan_*")

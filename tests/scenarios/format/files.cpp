@@ -4,6 +4,8 @@
 #include <fstream>
 #include <iterator>
 
+#include "tests/source_path.h"
+
 namespace assize::scenarios {
 
 std::string text_of(const std::filesystem::path& path) {
@@ -13,7 +15,7 @@ std::string text_of(const std::filesystem::path& path) {
 
 std::vector<std::filesystem::path> library_files() {
     std::vector<std::filesystem::path> files;
-    const auto folder = std::filesystem::path(ASSIZE_SOURCE_FOLDER) / "scenarios/library";
+    const std::filesystem::path folder = source_path("scenarios/library");
     for (const auto& each : std::filesystem::recursive_directory_iterator(folder)) {
         const auto subject = each.path().parent_path().filename();
         if (subject == "random" || subject == "caveats" || subject == "open") continue;

@@ -12,6 +12,7 @@
 #include "scenarios/format/toml_text.h"
 #include "scenarios/generate/plan_of.h"
 #include "tests/scenarios/format/files.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 
@@ -104,7 +105,7 @@ void expect_documented(const std::string& manual) {
 
 TEST(Manual, has_every_key) {
     const std::string manual =
-        text_of(std::filesystem::path(ASSIZE_SOURCE_FOLDER) / "docs" / "scenarios.md");
+        text_of(source_path("docs/scenarios.md"));
     expect_documented<Scenario>(manual);
     expect_documented<ClusterScenario>(manual);
     expect_documented<NodeScenario>(manual);

@@ -16,6 +16,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/run/run.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -58,9 +59,9 @@ std::vector<std::string> names_to_reach(const std::string& text) {
 /// Returns their paths within the folder, without extension.
 std::vector<std::string> kept_plans() {
     std::vector<std::string> names;
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(ASSIZE_REGRESSIONS)) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path("tests/scenarios/hunt/regressions"))) {
         if (entry.path().extension() != ".toml") continue;
-        names.push_back(entry.path().lexically_relative(ASSIZE_REGRESSIONS).replace_extension());
+        names.push_back(entry.path().lexically_relative(source_path("tests/scenarios/hunt/regressions")).replace_extension());
     }
     std::ranges::sort(names);
     return names;
@@ -69,7 +70,7 @@ std::vector<std::string> kept_plans() {
 class KeptPlan : public testing::TestWithParam<std::string> {};
 
 TEST_P(KeptPlan, reaches_its_cause_and_no_other) {
-    const std::string path = ASSIZE_REGRESSIONS "/" + GetParam() + ".toml";
+    const std::string path = source_path("tests/scenarios/hunt/regressions/") + GetParam() + ".toml";
     const auto text = read_whole_file(path);
     ASSERT_TRUE(text) << text.error();
     const auto plan = read_plan(*text, path);

@@ -25,6 +25,7 @@
 #include "scenarios/run/run.h"
 #include "sim/stable_sort.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -72,7 +73,7 @@ constexpr std::string_view kFirstRuns[]{
 
 std::vector<std::filesystem::path> files_below(const char* folder) {
     std::vector<std::filesystem::path> files;
-    const auto root = std::filesystem::path(ASSIZE_SCENARIO_FOLDER) / "../.." / folder;
+    const std::filesystem::path root = source_path(folder);
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root)) {
         if (entry.is_regular_file()) files.push_back(entry.path());
     }

@@ -26,6 +26,7 @@
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -343,7 +344,7 @@ const std::vector<Pairing> kPairings{
 Scenario with(Scenario scenario, const Bystander& bystander, const Pairing& pairing) {
     const sim::Duration begin =
         pairing.start == kAfter ? scenario.phases.faults + pairing.wait : 0_s;
-    Scenario added = read_scenario_in(ASSIZE_BYSTANDERS, std::string(bystander.file));
+    Scenario added = read_scenario_in(source_path("tests/scenarios/library/bystanders"), std::string(bystander.file));
     scenario.bug = added.bug;
     scenario.phases.faults = std::max(scenario.phases.faults, begin + added.phases.faults);
     const auto replicas = static_cast<std::int16_t>(std::min(scenario.cluster.brokers, 3));
@@ -453,8 +454,8 @@ TEST(Pairings, have_each_caveat) {
 }
 
 TEST(Pairings, break_no_promise_without_their_bugs) {
-    for (const auto& entry : std::filesystem::directory_iterator(ASSIZE_BYSTANDERS)) {
-        Scenario scenario = read_scenario_in(ASSIZE_BYSTANDERS, entry.path().stem());
+    for (const auto& entry : std::filesystem::directory_iterator(source_path("tests/scenarios/library/bystanders"))) {
+        Scenario scenario = read_scenario_in(source_path("tests/scenarios/library/bystanders"), entry.path().stem());
         scenario.bug.reset();
         const RunResult result = run(plan_of(scenario, scenario.seed));
         EXPECT_EQ(result.verdict.result, checkers::Result::kHeld) << scenario.name;

@@ -7,11 +7,12 @@
 #include <utility>
 
 #include "scenarios/format/read_scenario.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 
 Scenario read_library_file(const std::string& name, std::span<const std::string> settings) {
-    return read_scenario_in(ASSIZE_SCENARIO_FOLDER, name, settings);
+    return read_scenario_in(source_path("scenarios/library"), name, settings);
 }
 
 Scenario read_scenario_in(const std::string& folder, const std::string& name,

@@ -19,13 +19,14 @@
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
 
 constexpr std::uint64_t kSeeds = 3;
 constexpr std::size_t kFailuresMost = 5;  // More failures give no new information.
-constexpr std::string_view kFolder = ASSIZE_SCENARIO_FOLDER;
+const std::string kFolder = source_path("scenarios/library");
 
 /// Expects a violation that does not happen: each run must fail.
 constexpr std::string_view kCanary = "canary";

@@ -16,6 +16,7 @@
 #include "scenarios/os/input_file.h"
 #include "scenarios/run/needed_faults.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -23,7 +24,7 @@ namespace {
 std::vector<std::string> scenarios_with_stories() {
     std::vector<std::string> names;
     for (const auto& entry :
-         std::filesystem::recursive_directory_iterator(ASSIZE_SCENARIO_FOLDER)) {
+         std::filesystem::recursive_directory_iterator(source_path("scenarios/library"))) {
         const std::string name = entry.path().stem();
         if (name == "epoch_exhaustion") continue;  // It passes, and takes many seconds.
         if (entry.path().parent_path().filename() == "on_kafka") continue;
@@ -36,7 +37,7 @@ std::vector<std::string> scenarios_with_stories() {
 /// Reads a scenario or a plan of the library, as `assize run` does.
 Plan read_library_plan(const std::string& name) {
     for (const auto& entry :
-         std::filesystem::recursive_directory_iterator(ASSIZE_SCENARIO_FOLDER)) {
+         std::filesystem::recursive_directory_iterator(source_path("scenarios/library"))) {
         if (entry.path().filename() != name + ".toml") continue;
         const std::string text = *read_whole_file(entry.path());
         if (is_plan(text)) return *read_plan(text, name);

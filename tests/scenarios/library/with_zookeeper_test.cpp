@@ -12,6 +12,7 @@
 #include "scenarios/batch/attempt.h"
 #include "scenarios/generate/plan_of.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -19,7 +20,7 @@ namespace {
 std::vector<std::string> scenarios_of_kraft() {
     std::vector<std::string> names;
     for (const auto& entry :
-         std::filesystem::recursive_directory_iterator(ASSIZE_SCENARIO_FOLDER)) {
+         std::filesystem::recursive_directory_iterator(source_path("scenarios/library"))) {
         const auto subject = entry.path().parent_path().filename();
         if (subject == "zookeeper" || subject == "open" || subject == "on_kafka") continue;
         if (entry.path().extension() == ".toml") names.push_back(entry.path().stem());

@@ -20,12 +20,13 @@
 #include "scenarios/run/run.h"
 #include "sim/random.h"
 #include "tests/scenarios/library/library_file.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
 
-constexpr std::uint64_t kSeeds = 2;
-constexpr std::string_view kFolder = ASSIZE_SCENARIO_FOLDER "/random";
+constexpr std::uint64_t kRandomSeeds = 2;
+const std::string kRandomFolder = source_path("scenarios/library/random");
 
 /// Settings of clusters and topics that change what is promised, and one of them at most is drawn.
 using Choice = std::array<std::string_view, 3>;
@@ -58,7 +59,7 @@ std::string command_for(const std::string& scenario, std::uint64_t seed,
 
 std::vector<std::string> random_scenarios() {
     std::vector<std::string> names;
-    for (const auto& entry : std::filesystem::directory_iterator(kFolder)) {
+    for (const auto& entry : std::filesystem::directory_iterator(kRandomFolder)) {
         names.push_back(entry.path().stem());
     }
     std::ranges::sort(names);
@@ -91,7 +92,7 @@ class RandomFaultsOf : public testing::TestWithParam<std::string> {};
 
 TEST_P(RandomFaultsOf, raise_no_false_alarm) {
     const std::uint64_t first = environment("ASSIZE_SEED", 1);
-    const std::uint64_t count = environment("ASSIZE_SEEDS", first == 1 ? kSeeds : 1);
+    const std::uint64_t count = environment("ASSIZE_SEEDS", first == 1 ? kRandomSeeds : 1);
     std::uint64_t undecided = 0;
     std::int64_t faults = 0;
     for (std::uint64_t seed = first; seed < first + count; ++seed) {

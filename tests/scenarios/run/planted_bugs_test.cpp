@@ -26,6 +26,7 @@
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/scenarios/run/plans.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -35,7 +36,7 @@ using checkers::Property;
 using checkers::Status;
 using model::PlantedBug;
 
-constexpr std::uint64_t kSeeds = 100;
+constexpr std::uint64_t kSeedsForEachBug = 100;
 constexpr std::uint64_t kSeedsOfTheSound = 10;
 constexpr std::uint64_t kSeedsOfTheLibrary = 1;  // library_test runs more of them.
 
@@ -183,7 +184,7 @@ class PlantedBugsTest : public testing::TestWithParam<Case> {};
 
 TEST_P(PlantedBugsTest, is_caught_within_a_hundred_seeds) {
     const char* all = std::getenv("ASSIZE_SEEDS");
-    const std::uint64_t seeds = all ? std::stoull(all) : kSeeds;
+    const std::uint64_t seeds = all ? std::stoull(all) : kSeedsForEachBug;
     std::vector<std::uint64_t> caught;
     std::string broken;
     for (std::uint64_t seed = 1; seed <= seeds && (all || caught.empty()); ++seed) {
@@ -211,7 +212,7 @@ TEST_P(PlantedBugsTest, is_in_the_table_of_the_documentation_if_it_is_invented) 
     const PlantedBug bug = GetParam().bug;
     const std::string row = fmt::format("| `{}` | {} | `{}` |\n", to_string(bug), describe(bug),
                                         to_string(GetParam().property));
-    std::ifstream file(ASSIZE_SCENARIO_FOLDER "/../../docs/planted-bugs.md");
+    std::ifstream file(source_path("docs/planted-bugs.md"));
     const std::string table(std::istreambuf_iterator<char>(file), {});
     EXPECT_EQ(table.find(row) != std::string::npos, source_of(bug).empty()) << row;
 }

@@ -13,9 +13,13 @@
 #include "scenarios/supervisor/disk_copy.h"
 #include "sim/disk/disk.h"
 #include "sim/simulation.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios::supervisor {
 namespace {
+
+const std::filesystem::path kGuestProgram =
+    std::filesystem::read_symlink("/proc/self/exe").replace_filename("supervisor_guest");
 
 using namespace sim::literals;
 using testing::ElementsAre;
@@ -56,7 +60,7 @@ public:
         const std::string name = "guest-" + std::to_string(started_.size() + 1);
         const Sandbox sandbox{.command = command,
                               .environment = {"PATH=/usr/bin:/bin", "LC_ALL=C"},
-                              .mounts = {{"tests", ASSIZE_GUEST_FOLDER},
+                              .mounts = {{"tests", source_path("tests/scenarios/supervisor")},
                                          {"guest", guest},
                                          {"disk", *folder / "disk"}},
                               .working_folder = "/srv/disk",
@@ -78,7 +82,7 @@ public:
     }
 
     PrivateFolder folder = *make_private_folder();
-    std::filesystem::path guest = ASSIZE_GUEST_PROGRAM;
+    std::filesystem::path guest = kGuestProgram;
     sim::Simulation simulation;
     sim::Host& host = simulation.add_host(
         {.name = "host", .disk = {.nothing_unsynced_survives = sim::Chance::always()}});
@@ -92,12 +96,17 @@ private:
 class Supervised : public testing::Test {
 protected:
     void SetUp() override {
-        if (const auto obstacle = find_obstacle()) GTEST_SKIP() << *obstacle;
+        if (const auto obstacle = find_obstacle()) {
+#ifdef __x86_64__
+            ASSERT_EQ(std::getenv("CI"), nullptr) << "CI must test the supervisor: " << *obstacle;
+#endif
+            GTEST_SKIP() << *obstacle;
+        }
     }
 
     /// Checks that the seed determines the program's output, and returns the output for seed 1.
     static std::string check_seed_decides(
-        const Argv& command, const std::filesystem::path& guest = ASSIZE_GUEST_PROGRAM) {
+        const Argv& command, const std::filesystem::path& guest = kGuestProgram) {
         const auto run = [&](std::uint64_t seed) {
             Computer machine(seed);
             machine.guest = guest;
@@ -135,7 +144,7 @@ TEST_F(Supervised, TheSeedDecidesTheOrderOfThreads) {
 TEST_F(Supervised, AStaticGoProgramRepeats) {
     const PrivateFolder folder = *make_private_folder();
     const auto built = run_and_capture({"env", "CGO_ENABLED=0", "go", "build", "-o",
-                                        *folder / "guest", ASSIZE_GUEST_FOLDER "/guest.go"});
+                                        *folder / "guest", source_path("tests/scenarios/supervisor/guest.go")});
     ASSERT_EQ(built.value().exit_status, 0);
     EXPECT_THAT(check_seed_decides({"/srv/guest"}, *folder / "guest"), HasSubstr(" 1m0s "));
 }

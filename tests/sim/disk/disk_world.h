@@ -14,24 +14,9 @@
 #include "sim/host.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
+#include "tests/sim/text_bytes.h"
 
 namespace assize::sim {
-
-using Bytes = std::vector<std::byte>;
-
-inline Bytes bytes_of(std::string_view text) {
-    Bytes bytes;
-    for (char c : text) bytes.push_back(static_cast<std::byte>(c));
-    return bytes;
-}
-inline Bytes filled(std::size_t count, char with) {
-    return Bytes(count, static_cast<std::byte>(with));
-}
-inline std::string text_of(const Bytes& bytes) {
-    std::string text;
-    for (std::byte byte : bytes) text.push_back(static_cast<char>(byte));
-    return text;
-}
 
 // Profiles with only one possible result of a power loss.
 inline DiskProfile nothing_survives() {

@@ -16,6 +16,7 @@
 #include "tests/model/client/groups/group_member.h"
 #include "tests/model/cluster/world.h"
 #include "tests/transcript.h"
+#include "tests/source_path.h"
 
 namespace assize::model::client {
 namespace {
@@ -180,7 +181,7 @@ private:
 
 void expect_consumers_story(const std::string& name) {
     ConsumersStory story;
-    expect_transcript(TRANSCRIPTS "/" + name + ".txt",
+    expect_transcript(source_path("tests/model/client/groups/transcripts/") + name + ".txt",
                       [&](const Words& words) { return story(words); });
 }
 

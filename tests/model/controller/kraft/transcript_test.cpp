@@ -10,6 +10,7 @@
 
 #include "sim/network/rules/cut.h"
 #include "tests/model/controller/kraft/quorum_world.h"
+#include "tests/source_path.h"
 
 namespace assize::model::kraft {
 namespace {
@@ -130,7 +131,7 @@ class QuorumTranscript : public testing::TestWithParam<const char*> {};
 
 TEST_P(QuorumTranscript, matches_the_recorded_transcript) {
     expect_transcript(
-        fmt::format("{}/{}.txt", TRANSCRIPTS, GetParam()),
+        fmt::format("{}/{}.txt", source_path("tests/model/controller/kraft/transcripts"), GetParam()),
         [story = std::make_shared<QuorumStory>()](const Words& words) { return (*story)(words); });
 }
 

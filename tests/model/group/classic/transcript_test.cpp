@@ -15,6 +15,7 @@
 #include "model/coordinator/record.h"
 #include "model/group/classic/classic_groups.h"
 #include "model/wire/messages/consumer_protocol_subscription.h"
+#include "tests/source_path.h"
 
 namespace assize::model::group {
 namespace {
@@ -243,7 +244,7 @@ private:
 
 void expect_story(const std::string& name, const config::BrokerConfig& config = {}) {
     GroupStory story(config);
-    expect_transcript(TRANSCRIPTS "/" + name + ".txt",
+    expect_transcript(source_path("tests/model/group/classic/transcripts/") + name + ".txt",
                       [&](const Words& words) { return story(words); });
 }
 

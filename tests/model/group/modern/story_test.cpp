@@ -12,6 +12,7 @@
 
 #include "tests/model/group/modern/group_world.h"
 #include "tests/transcript.h"
+#include "tests/source_path.h"
 
 namespace assize::model::group {
 namespace {
@@ -19,7 +20,7 @@ namespace {
 using Words = std::vector<std::string>;
 using HeartbeatRequest = wire::ConsumerGroupHeartbeatRequest;
 
-constexpr const char* kGroup = "readers";
+constexpr const char* kStoryGroup = "readers";
 
 Words split(const std::string& text, char separator) {
     Words parts;
@@ -40,7 +41,7 @@ Words split(const std::string& text, char separator) {
 ///     describe, wait <ms>, move_coordinator
 ///
 /// A heartbeat is answered with the epoch of the member and, if it is told any, its partitions.
-class GroupStory {
+class ModernGroupStory {
 public:
     std::string operator()(const Words& words) {
         const std::string answer = act(words);
@@ -88,7 +89,7 @@ private:
     }
 
     HeartbeatRequest request_of(const Words& words) const {
-        HeartbeatRequest request{.group_id = kGroup, .member_id = words.at(1)};
+        HeartbeatRequest request{.group_id = kStoryGroup, .member_id = words.at(1)};
         std::size_t options = 2;
         if (words[0] == "leave") request.member_epoch = kLeaveEpoch;
         if (words[0] == "pause") request.member_epoch = kLeaveStaticEpoch;
@@ -147,7 +148,7 @@ private:
     }
 
     std::string describe() const {
-        const auto group = world_->groups().describe(kGroup);
+        const auto group = world_->groups().describe(kStoryGroup);
         if (group.error_code != wire::ErrorCode::kNone) {
             return fmt::format("error: {}", to_string(group.error_code));
         }
@@ -164,7 +165,7 @@ private:
 
     std::string commit(const Words& words) const {
         const Words parts = split(words.at(3), ':');
-        wire::OffsetCommitRequest request{.group_id = kGroup,
+        wire::OffsetCommitRequest request{.group_id = kStoryGroup,
                                           .generation_id_or_member_epoch = std::stoi(words.at(2)),
                                           .member_id = words.at(1)};
         request.topics.push_back({.name = parts.at(0)});
@@ -177,7 +178,7 @@ private:
 
     std::string fetch(const Words& words) const {
         const wire::OffsetFetchRequest::Group request{
-            .group_id = kGroup, .member_id = words.at(1), .member_epoch = std::stoi(words.at(2))};
+            .group_id = kStoryGroup, .member_id = words.at(1), .member_epoch = std::stoi(words.at(2))};
         return std::string(to_string(world_->groups().check_fetch(request)));
     }
 
@@ -188,13 +189,13 @@ class ModernGroupTranscripts : public testing::TestWithParam<std::string> {};
 
 TEST_P(ModernGroupTranscripts, matches_the_recorded_transcript) {
     expect_transcript(
-        std::string(TRANSCRIPTS) + "/" + GetParam() + ".txt",
-        [story = std::make_shared<GroupStory>()](const Words& words) { return (*story)(words); });
+        source_path("tests/model/group/modern/transcripts/") + GetParam() + ".txt",
+        [story = std::make_shared<ModernGroupStory>()](const Words& words) { return (*story)(words); });
 }
 
 std::vector<std::string> stories() {
     std::vector<std::string> names;
-    for (const auto& file : std::filesystem::directory_iterator(TRANSCRIPTS)) {
+    for (const auto& file : std::filesystem::directory_iterator(source_path("tests/model/group/modern/transcripts"))) {
         names.push_back(file.path().stem());
     }
     std::ranges::sort(names);

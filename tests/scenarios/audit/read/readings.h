@@ -9,12 +9,13 @@
 
 #include "scenarios/os/input_file.h"
 #include "scenarios/tools/audit/read/read_files.h"
+#include "tests/source_path.h"
 
 // Functions that the tests of the cluster readers share.
 namespace assize::scenarios::audit::read_files_test {
 
 inline FileText stored(const std::string& name) {
-    const std::string path = ASSIZE_SOURCE_FOLDER "/tests/scenarios/audit/files/" + name;
+    const std::string path = source_path("tests/scenarios/audit/files/") + name;
     return {path, read_whole_file(path).value()};
 }
 

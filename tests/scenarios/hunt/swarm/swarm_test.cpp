@@ -28,6 +28,7 @@
 #include "scenarios/run/run.h"
 #include "scenarios/testing/any_plan.h"
 #include "tests/scenarios/hunt/swarm/planted.h"
+#include "tests/source_path.h"
 
 namespace assize::scenarios {
 namespace {
@@ -367,7 +368,7 @@ TEST_P(HistoricalBug, is_found_by_the_swarm) {
 }
 
 TEST_P(HistoricalBug, has_its_cause_in_each_witness_of_its_plan_in_the_museum) {
-    const std::string path = fmt::format("{}/{}.toml", ASSIZE_MUSEUM, to_string(GetParam()));
+    const std::string path = fmt::format("{}/{}.toml", source_path("docs/museum"), to_string(GetParam()));
     const auto text = read_whole_file(path);
     ASSERT_TRUE(text) << text.error();
     auto plan = read_plan(*text, path);

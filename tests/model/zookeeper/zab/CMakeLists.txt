@@ -1,1 +1,0 @@
-assize_test(model_zookeeper_zab_test LABEL model SOURCES peer_test.cpp DEPENDS assize::model)

@@ -1,0 +1,49 @@
+assize_test_headers(
+  assize_tools nlohmann/json.hpp rapidcheck/gtest.h model/facts.h reports/trace/event_log.h
+  scenarios/batch/attempt.h scenarios/format/read_scenario.h scenarios/generate/plan_of.h
+  scenarios/run/run.h)
+
+# The guest has no sanitizer, because the runtime of a sanitizer makes system calls of its own.
+add_executable(supervisor_guest)
+assize_unit(supervisor_guest guest HOT supervisor/guest.cpp)
+target_include_directories(supervisor_guest PRIVATE "${PROJECT_SOURCE_DIR}")
+target_compile_options(supervisor_guest PRIVATE -pthread -fno-sanitize=all)
+target_link_options(supervisor_guest PRIVATE -pthread -fno-sanitize=all)
+
+# same_result_test.py runs this program with each of its cases.
+assize_test_program(scenario_in_gtest ordinary/scenario_in_gtest.cpp)
+target_link_libraries(scenario_in_gtest PRIVATE GTest::gtest_main)
+
+assize_test(
+  scenarios_test
+  LABEL scenarios
+  DEPENDS assize_all_messages assize_cluster_world
+  SLOW "*/BugBesideCaveat.*"
+       "*/Grid.*/cut_*"
+       "*/Grid.*/disk_*"
+       "*/Grid.*_zookeeper"
+       "*/Library.*/epoch_exhaustion"
+       "*/Library.*/pipeline_without_*"
+       "*/Library.*/throughput_100k"
+       "*/LibraryStory.*"
+       "*/MovedViolation.*"
+       "*/WithZooKeeper.*"
+       "*/WithoutNodes.*"
+       "*Sweep.*"
+       "Each/*Bug*.is_found_by_*"
+       "JsonSchema.knows_all_keys_*")
+add_dependencies(scenarios_test supervisor_guest)
+assize_test_library(assize_cluster_world HOT ../bench/cluster_world.cpp)
+assize_unit(scenarios_test tools audit cli confirm real serve supervisor)
+assize_unit(scenarios_test plans app_hunt format hunt)
+assize_unit(scenarios_test runs . ../bench/cluster_world_test.cpp)
+
+set(program $<TARGET_FILE:assize>)
+assize_script_test(operations SCRIPT advice/operations_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(ordinary_use SCRIPT ordinary/ordinary_use_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(outages SCRIPT advice/outages_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(real_cluster SCRIPT real/real_cluster_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(same_result SCRIPT ordinary/same_result_test.py LABEL cli
+                   ARGUMENTS ${program} $<TARGET_FILE:scenario_in_gtest>)
+add_subdirectory(audit)
+add_subdirectory(cli)

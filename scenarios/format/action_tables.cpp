@@ -273,7 +273,7 @@ Fields<FaultTable> actions_in(std::type_identity<std::variant<A...>>) {
 }  // namespace
 
 Fields<FaultTable> action_fields() {
-    return actions_in(std::type_identity<FaultAction>());
+    return actions_in(std::type_identity<FaultVariant>());
 }
 
 }  // namespace assize::scenarios::format

@@ -19,7 +19,7 @@ constexpr std::array<FaultKind, sizeof...(Action)> kinds_in(
     return {Action::kKind...};
 }
 
-constexpr auto kFaultKinds = kinds_in(std::type_identity<FaultAction>());
+constexpr auto kFaultKinds = kinds_in(std::type_identity<FaultVariant>());
 
 /// Visits the keys of an action, and collects the members that refer to other parts of the plan.
 template <class Action>
@@ -65,6 +65,14 @@ std::vector<Target> parts_of(const Target& target) {
     }
     return parts;
 }
+
+FaultAction::FaultAction() = default;
+FaultAction::FaultAction(const FaultAction& other) = default;
+FaultAction::FaultAction(FaultAction&& other) noexcept = default;
+FaultAction& FaultAction::operator=(const FaultAction& other) = default;
+FaultAction& FaultAction::operator=(FaultAction&& other) noexcept = default;
+FaultAction::~FaultAction() = default;
+bool FaultAction::operator==(const FaultAction& other) const = default;
 
 std::span<const FaultKind> fault_kinds() {
     return kFaultKinds;

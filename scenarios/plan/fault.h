@@ -5,6 +5,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -31,11 +32,29 @@ template <class... A, class... B, class... Others>
 struct JoinedVariants<std::variant<A...>, std::variant<B...>, Others...>
     : JoinedVariants<std::variant<A..., B...>, Others...> {};
 
-/// Any fault or operator action, together with its parameters.
-using FaultAction =
+/// The types of all faults and operator actions.
+using FaultVariant =
     JoinedVariants<fault::ProcessFault, fault::NetworkFault, fault::MessageFault, fault::DiskFault,
                    fault::ClockFault, fault::DelayFault, fault::OperatorFault, fault::GroupFault,
                    fault::SecurityFault, fault::DeploymentFault, fault::KafkaFault>::type;
+
+/// Any fault or operator action, together with its parameters.
+///
+/// It is a FaultVariant whose copying and comparison are compiled only once. For so many
+/// alternatives, they consist of thousands of functions.
+struct FaultAction : FaultVariant {
+    template <class Action>
+        requires requires { Action::kKind; }
+    FaultAction(Action action) : FaultVariant(std::in_place_type<Action>, std::move(action)) {}
+
+    FaultAction();
+    FaultAction(const FaultAction& other);
+    FaultAction(FaultAction&& other) noexcept;
+    FaultAction& operator=(const FaultAction& other);
+    FaultAction& operator=(FaultAction&& other) noexcept;
+    ~FaultAction();
+    bool operator==(const FaultAction& other) const;
+};
 
 /// Returns all kinds of faults, in the order of the alternatives of FaultAction.
 std::span<const FaultKind> fault_kinds();

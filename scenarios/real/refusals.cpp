@@ -67,7 +67,7 @@ constexpr bool has_row_for_each(std::type_identity<std::variant<Actions...>>) {
     return std::ranges::equal(kActionRows, std::array{Actions::kKind.name...}, {},
                               &ActionRow::action);
 }
-static_assert(has_row_for_each(std::type_identity<FaultAction>()),
+static_assert(has_row_for_each(std::type_identity<FaultVariant>()),
               "each fault needs a row, in the order of FaultAction");
 
 /// Returns the reason why real nodes do not support the action, or an empty string if they do.

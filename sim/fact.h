@@ -66,9 +66,7 @@ std::int64_t as_number(TimePoint<Clock> instant) {
 }
 
 template <class T>
-concept AsNumber = requires(const T& value) {
-    as_number(value);
-};
+concept AsNumber = requires(const T& value) { as_number(value); };
 
 template <AsNumber T>
 void add(RunningHash& hash, const T& value) {
@@ -164,7 +162,7 @@ struct FactKind {
 /// Returns the name that a member of a fact has in the trace. For a member that is not in the
 /// trace, the call is not a constant expression.
 template <Fact F, class Member>
-constexpr std::string_view field_name(Member F::*wanted) {
+constexpr std::string_view field_name(Member F::* wanted) {
     std::optional<std::string_view> found;
     F::fields([&]([[maybe_unused]] std::string_view name, [[maybe_unused]] auto member,
                   std::string_view) {

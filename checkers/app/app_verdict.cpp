@@ -118,9 +118,8 @@ void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
             "the cluster did its part; see app.at-least-once and app.at-most-once for the rest";
     };
     const std::vector<std::string> read = traffic.topics_read();
-    const bool has_group = std::ranges::any_of(read, [&](const std::string& topic) {
-        return !traffic.groups_of({topic, ""}).empty();
-    });
+    const bool has_group = std::ranges::any_of(
+        read, [&](const std::string& topic) { return !traffic.groups_of({topic, ""}).empty(); });
     if (has_group && !holds(Property::kAppAtLeastOnce)) withdraw(Property::kAtLeastOnce);
     if (has_group && !holds(Property::kAppAtMostOnce)) withdraw(Property::kAtMostOnce);
     if (holds(Property::kAppAtLeastOnce) && holds(Property::kAppAtMostOnce)) return;
@@ -132,10 +131,10 @@ void withdraw_unknown(const Traffic& traffic, Verdict& verdict) {
 /// Describes how to check one of the two guarantees.
 struct Side {
     Property property;
-    bool Delivery::*is_promised;
+    bool Delivery::* is_promised;
     std::int64_t (*cases)(const Comparison&);
-    std::optional<Case> Comparison::*first;
-    std::string Comparison::*doubt;
+    std::optional<Case> Comparison::* first;
+    std::string Comparison::* doubt;
     decltype(&tell_loss) tell;
     Impact in_topic;
     std::string_view what_in_topic;

@@ -35,9 +35,8 @@ public:
     /// Converts an event so that it can be forwarded to a component.
     /// Requires: `Others` must include every type in `Facts`.
     template <class... Others>
-    requires(EventOf<Others...>::template kLists<Facts>&&...)
-        EventOf(const EventOf<Others...>& other)
-        : EventOf(other.any()) {}
+        requires(EventOf<Others...>::template kLists<Facts> && ...)
+    EventOf(const EventOf<Others...>& other) : EventOf(other.any()) {}
 
     /// Returns the content of the event if it has the type `F`, and null otherwise.
     template <class F>

@@ -237,9 +237,8 @@ private:
         if (!behind || !writer || history[*writer].outcome == Outcome::kFail) return;
         if (!is_at(entry, *logs_.last_rank(entry.message))) return;
         if (history[behind->writer].finished >= history[*writer].invoked) return;
-        findings_.add(AnomalyKind::kAppendNotLinearizable, [&] {
-            return anomaly_of(logs_, *behind, {entry.message, *writer});
-        });
+        findings_.add(AnomalyKind::kAppendNotLinearizable,
+                      [&] { return anomaly_of(logs_, *behind, {entry.message, *writer}); });
     }
 
     void take(const Logs::Entry& entry, std::optional<Acknowledged>& behind) {

@@ -57,7 +57,7 @@ std::string lacks_in_words(const std::string& lacks, const RunConfig& setup) {
 namespace {
 
 /// Returns true if a topic setting is enabled, even if only one node's defaults enable it.
-bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSetup::*setting) {
+bool is_on_anywhere(const RunConfig& setup, std::string_view topic, bool TopicSetup::* setting) {
     const auto is_on = [&](const TopicSetup* found) { return found && found->*setting; };
     return is_on(setup.topic(topic)) ||
            std::ranges::any_of(setup.nodes, [&](const NodeSetup& node) {

@@ -20,9 +20,11 @@ bool ends_with_unused_seeks(const ReadSpan& read_span) {
     const std::size_t end = read_span.deliveries.size();
     if (read_span.over == kNoEvent || turns.empty()) return false;
     return turns.front().index < end && turns.back().index == end &&
-           std::ranges::all_of(turns, [&](const ReadSpan::Turn& each) {
-               return each.index < end || each.reason == model::PositionReason::kSeek;
-           });
+           std::ranges::all_of(
+               turns,
+               [&](const ReadSpan::Turn& each) {
+                   return each.index < end || each.reason == model::PositionReason::kSeek;
+               });
 }
 
 void add_stretches(const ReadSpan& read_span, std::uint32_t index, std::vector<Stretch>& all) {

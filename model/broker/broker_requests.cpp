@@ -36,8 +36,8 @@ typename Request::Response denied_response(const Request& request, wire::ErrorCo
 }
 
 template <class Request>
-requires std::same_as<Request, wire::OffsetCommitRequest> ||
-    std::same_as<Request, wire::TxnOffsetCommitRequest>
+    requires std::same_as<Request, wire::OffsetCommitRequest> ||
+             std::same_as<Request, wire::TxnOffsetCommitRequest>
 typename Request::Response denied_response(const Request& request, wire::ErrorCode error) {
     typename Request::Response response;
     for (const auto& topic : request.topics) {

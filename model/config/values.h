@@ -24,9 +24,7 @@ struct Spelling {
 
 /// An enum with a function `spellings()`, which lists all spellings and ignores its argument.
 template <class E>
-concept SpelledEnum = requires(E value) {
-    spellings(value);
-};
+concept SpelledEnum = requires(E value) { spellings(value); };
 
 // Types of some keys, besides numbers, durations and names. The texts of the values are Kafka's.
 

@@ -306,8 +306,7 @@ GroupShard::Outcome<ErrorCode> GroupShard::delete_group(const std::string& id) c
         classic ? classic->state() == ClassicState::kEmpty : modern->members().empty();
     if (!is_empty) return {.response = ErrorCode::kNonEmptyGroup};
     Outcome<ErrorCode> outcome;
-    delete_offsets_of(
-        id, [](const auto&, const auto&) { return true; }, outcome.records);
+    delete_offsets_of(id, [](const auto&, const auto&) { return true; }, outcome.records);
     if (classic) {
         outcome.records.push_back(coordinator::tombstone(wire::GroupMetadataKey{id}));
     } else {

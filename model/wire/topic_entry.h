@@ -10,7 +10,7 @@ namespace assize::model::wire {
 /// Requires: partitions are added in the order of their topics.
 template <class Entry, class Topic>
 Entry& topic_in(std::vector<Entry>& entries, const std::type_identity_t<Topic>& topic,
-                Topic Entry::*topic_of) {
+                Topic Entry::* topic_of) {
     if (entries.empty() || entries.back().*topic_of != topic) {
         entries.emplace_back();
         entries.back().*topic_of = topic;

@@ -99,7 +99,7 @@ std::string json_list(const BrokerIds& brokers) {
 }
 
 /// Returns an object with one list of each partition, by index, without the empty lists.
-std::string json_lists(const TopicAssignment& topic, BrokerIds ReplicaAssignment::*list) {
+std::string json_lists(const TopicAssignment& topic, BrokerIds ReplicaAssignment::* list) {
     std::vector<std::string> members;
     for (std::size_t index = 0; index < topic.partitions.size(); ++index) {
         const BrokerIds& brokers = topic.partitions[index].*list;

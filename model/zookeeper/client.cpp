@@ -108,7 +108,7 @@ std::vector<Request> ClientWatches::requests_to_restore(std::int64_t last_zxid) 
     constexpr std::size_t kBytesMax = 128 * 1024;
     std::vector<Request> requests;
     std::size_t bytes = kBytesMax;
-    const auto add = [&](const PathSet& paths, std::vector<std::string> WatchedPaths::*list) {
+    const auto add = [&](const PathSet& paths, std::vector<std::string> WatchedPaths::* list) {
         for (const std::string& path : paths) {
             if (bytes >= kBytesMax) {
                 requests.push_back({.op = OpCode::kSetWatches, .watched = {last_zxid}});

@@ -146,7 +146,7 @@ void ClientConnection::answer_first(const Reply& reply) {
 // --- Watches.
 
 void ClientConnection::set_watches(const WatchedPaths& watched) {
-    const auto restore = [&](const std::string& path, std::int64_t Stat::*changed_at,
+    const auto restore = [&](const std::string& path, std::int64_t Stat::* changed_at,
                              EventType type, PathSet& watches) {
         const Znode* znode = server_.tree.find(path);
         if (!znode) return fire(EventType::kNodeDeleted, path);

@@ -111,7 +111,8 @@ std::int32_t width_of(std::string_view text, std::int32_t size, FontWeight weigh
         units += advance(next, weight);
         text.remove_prefix(next.bytes);
     }
-    const std::uint32_t points = (units * static_cast<std::uint32_t>(size) + kUnitsPerEm - 1) / kUnitsPerEm;
+    const std::uint32_t points =
+        (units * static_cast<std::uint32_t>(size) + kUnitsPerEm - 1) / kUnitsPerEm;
     return static_cast<std::int32_t>(points);
 }
 

@@ -116,7 +116,7 @@ public:
     /// Writes or reads an enumerator as its to_string() name. to_string() must return "?" for the
     /// value that follows the last enumerator.
     template <class T>
-    requires std::is_enum_v<T>
+        requires std::is_enum_v<T>
     void transfer(T& value) {
         std::string text(to_string(value));
         transfer(text);

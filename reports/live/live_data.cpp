@@ -51,7 +51,7 @@ ordered_json live_event_rows(const EventLog& log, std::uint64_t after, std::int6
 
 /// Returns a plot line with the maximum of `value` in each time step of the outline.
 RunOutline::Line line_of_health(const LiveTimeline& timeline, const RunOutline& outline,
-                                std::int64_t LiveTimeline::Health::*value) {
+                                std::int64_t LiveTimeline::Health::* value) {
     const auto step_at = [&](std::int64_t ns) {
         return static_cast<std::size_t>(ns / outline.step_ns);
     };

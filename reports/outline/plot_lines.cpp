@@ -160,7 +160,7 @@ void PlotLines::on_replica(const sim::Event& event) {
 
 void PlotLines::sample_lags() {
     const auto sample = [&](const char* plot, const std::string& name, const Positions& positions,
-                            std::int64_t Partition::*end) {
+                            std::int64_t Partition::* end) {
         if (positions.empty()) return;
         std::int64_t lag = 0;
         for (const auto& [place, position] : positions) {

@@ -375,9 +375,11 @@ private:
         if (!outage || !fault.stops_targets) return false;
         const std::int64_t start = outage->span.from.since_origin().nanoseconds();
         return std::abs(events_.time(fault.began) - start) < 10 * kMoment &&
-               std::ranges::any_of(fault.targets, [&](const std::string& name) {
-                   return outage->cause.find(name + " was down") != std::string::npos;
-               });
+               std::ranges::any_of(
+                   fault.targets,
+                   [&](const std::string& name) {
+                       return outage->cause.find(name + " was down") != std::string::npos;
+                   });
     }
 
     /// Adds the faults as steps. Returns a remark that says how the faults were selected.

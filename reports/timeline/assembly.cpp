@@ -132,11 +132,13 @@ void Assembly::add_lanes() {
     timeline_.omitted.push_back(fmt::format("the lanes of {}", fmt::join(lanes.left_out, ", ")));
     // Drop the rows whose events all belong to processes that did not get a lane.
     std::erase_if(rows_, [&](const RowParts& row) {
-        return row.main().weight < Weight::kMust &&
-               std::ranges::all_of(row.parts, [&](const Shown* part) {
-                   const std::string of = names_.of(part->index);
-                   return !of.empty() && !lane(of);
-               });
+        return row.main().weight < Weight::kMust && std::ranges::all_of(
+                                                        row.parts,
+                                                        [&](const Shown* part) {
+                                                            const std::string of =
+                                                                names_.of(part->index);
+                                                            return !of.empty() && !lane(of);
+                                                        });
     });
 }
 

@@ -20,7 +20,7 @@ std::uint64_t EventLog::missing_between(std::size_t first, std::size_t last) con
 }
 
 template <class T>
-std::span<const T> EventLog::part(const std::vector<T>& all, std::uint32_t Row::*first,
+std::span<const T> EventLog::part(const std::vector<T>& all, std::uint32_t Row::* first,
                                   std::size_t index) const {
     const std::size_t begin = rows_[index].*first;
     const std::size_t end = index + 1 < rows_.size() ? rows_[index + 1].*first : all.size();

@@ -22,7 +22,7 @@ namespace assize::reports {
 /// that many kinds of events share, such as "group".
 struct FieldName {
     template <class Fact, class Member>
-    consteval FieldName(Member Fact::*wanted) : text(sim::field_name(wanted)) {}
+    consteval FieldName(Member Fact::* wanted) : text(sim::field_name(wanted)) {}
     constexpr FieldName(std::string_view name) : text(name) {}
     constexpr FieldName(const char* name) : text(name) {}
 
@@ -148,7 +148,7 @@ private:
     };
     const Value* field(std::size_t index, FieldName name, Value::Type type) const;
     template <class T>
-    std::span<const T> part(const std::vector<T>& all, std::uint32_t Row::*first,
+    std::span<const T> part(const std::vector<T>& all, std::uint32_t Row::* first,
                             std::size_t index) const;
 
     Origin origin_;

@@ -69,7 +69,8 @@ struct KeyCodecs {
 }  // namespace
 
 template <class A>
-requires std::is_same_v<decltype(A::kKind), const FaultKind> Fields<A> fields_of(TableOf<A>) {
+    requires std::is_same_v<decltype(A::kKind), const FaultKind>
+Fields<A> fields_of(TableOf<A>) {
     Fields<A> made;
     A::keys([&]<auto member, class Type>(fault::Key<member, Type> key) {
         made.push_back(field<member, decltype(KeyCodecs::of(Type()))>(
@@ -80,7 +81,7 @@ requires std::is_same_v<decltype(A::kKind), const FaultKind> Fields<A> fields_of
 }
 
 template <class A>
-requires std::is_same_v<decltype(std::declval<A>().errors()), fault::KeyErrors>
+    requires std::is_same_v<decltype(std::declval<A>().errors()), fault::KeyErrors>
 void validate_table(ParseContext& context, const Value& value, A& action) {
     for (const fault::KeyError& error : action.errors()) {
         context.refuse(location_of(value, error.key), error.message);
@@ -226,7 +227,7 @@ struct ActionCodec<fault::CreateTopic> : ExplicitCodec<TopicPlan> {
     }
 };
 template <class A>
-requires std::is_class_v<decltype(A::table)>
+    requires std::is_class_v<decltype(A::table)>
 struct ActionCodec<A> {
     using Keys = StructCodec<decltype(A::table)>;
     static std::optional<A> read(ParseContext& context, const Value& value) {

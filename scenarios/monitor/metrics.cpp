@@ -203,14 +203,14 @@ Sampler per_replica(std::function<std::int64_t(const ReplicaReport&)> value) {
     });
 }
 
-Sampler replicas_with(bool ReplicaReport::*flag) {
+Sampler replicas_with(bool ReplicaReport::* flag) {
     return per_node([=](const NodeReport& node, Samples& samples) {
         if (node.replicas) add_sample(samples, {}, std::ranges::count(*node.replicas, true, flag));
     });
 }
 
 /// As in Kafka, the series without the label `topic` contains the sum over all topics.
-Sampler per_topic_and_all(std::int64_t AppendCounts::*count) {
+Sampler per_topic_and_all(std::int64_t AppendCounts::* count) {
     return per_node([=](const NodeReport& node, Samples& samples) {
         std::int64_t all = 0;
         for (const auto& [topic, appended] : node.appends_by_topic) {

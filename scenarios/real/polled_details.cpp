@@ -43,7 +43,7 @@ struct PolledDetails::Round {
         }
     }
 
-    void read_offsets(std::optional<model::Offset> Offsets::*kind) {
+    void read_offsets(std::optional<model::Offset> Offsets::* kind) {
         constexpr std::int32_t kConsumer = -1, kAnyReplica = -2, kLatest = -1, kEarliest = -2;
         model::wire::ListOffsetsRequest request{kind == &Offsets::end ? kAnyReplica : kConsumer,
                                                 kind == &Offsets::last_stable};

@@ -225,7 +225,7 @@ sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox,
                   .output = output.get(),
                   .parent = childs_end.get()};
     for (const auto& [name, path] : sandbox.mounts) {
-        struct stat status {};
+        struct stat status{};
         if (stat(path.c_str(), &status) != 0)
             return failure(("find " + path.string()).c_str(), nullptr);
         launch.mounts.push_back(

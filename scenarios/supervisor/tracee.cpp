@@ -36,7 +36,7 @@ void mask_watchdog(int how) {
 
 Watchdog::Watchdog() {
     mask_watchdog(SIG_BLOCK);
-    struct sigaction interrupt {};
+    struct sigaction interrupt{};
     interrupt.sa_handler = [](int) {};
     sigaction(watchdog_signal(), &interrupt, nullptr);
     sigevent event{};

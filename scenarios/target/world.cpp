@@ -120,8 +120,7 @@ sim::Process& World::add_client(const std::string& name, const ClientHost& host,
     clients_.push_back(name);
     users_[name] = &user;
     clocks_[name] = host.clock;
-    sim::Process& process = add_helper(
-        name, [&user](sim::Fiber& fiber) { user.run(fiber); }, host);
+    sim::Process& process = add_helper(name, [&user](sim::Fiber& fiber) { user.run(fiber); }, host);
     simulation_.network().names().set_cache_ttl(process.host().id(),
                                                 host.dns_ttl.value_or(kDnsTtlOfJvm));
     return process;

@@ -59,14 +59,14 @@ void PagePool::withdraw(Frame& frame) {
 }
 
 void PagePool::Slab::operator()(void* memory) const {
-    ::operator delete (memory, std::align_val_t{bytes});
+    ::operator delete(memory, std::align_val_t{bytes});
 }
 
 void PagePool::add_slab() {
     const std::size_t bytes = slabs_.empty()
                                   ? kSlabBytesMin
                                   : std::min(2 * slabs_.back().get_deleter().bytes, kHugePageBytes);
-    void* memory = ::operator new (bytes, std::align_val_t{bytes});
+    void* memory = ::operator new(bytes, std::align_val_t{bytes});
     slabs_.emplace_back(memory, Slab{bytes});
     if (bytes == kHugePageBytes) madvise(memory, bytes, MADV_HUGEPAGE);  // Only a hint.
 

@@ -8,13 +8,9 @@ namespace assize::sim {
 namespace {
 
 template <class A, class B>
-concept Subtractable = requires(A a, B b) {
-    a - b;
-};
+concept Subtractable = requires(A a, B b) { a - b; };
 template <class A, class B>
-concept Addable = requires(A a, B b) {
-    a + b;
-};
+concept Addable = requires(A a, B b) { a + b; };
 
 TEST(Time, durations_are_built_by_named_units_only) {
     EXPECT_EQ(2_s, Duration::milliseconds(2'000));

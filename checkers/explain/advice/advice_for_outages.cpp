@@ -20,7 +20,7 @@ void shorten(Situation& run, const Outage& outage, std::string where, sim::Durat
 
 /// Proposes the value `kProposed` for a numeric setting of the topic that had the outage, if that
 /// change would help.
-template <std::int32_t TopicSetup::*kNumber, std::int32_t kProposed, class Helps>
+template <std::int32_t TopicSetup::* kNumber, std::int32_t kProposed, class Helps>
 void of_topic(Situation& run, const Outage& outage) {
     const std::string_view name =
         outage.kind == OutageKind::kNoGroupCoordinator         ? "__consumer_offsets"

@@ -80,7 +80,7 @@ void max_message_bytes(Situation& run) {
 }
 
 /// Proposes Kafka's default to each producer that timed out with a shorter timeout.
-template <sim::Duration ProducerSetup::*kTimeout, std::int64_t kDefaultSeconds>
+template <sim::Duration ProducerSetup::* kTimeout, std::int64_t kDefaultSeconds>
 void default_timeout(Situation& run) {
     constexpr sim::Duration kDefault = sim::Duration::seconds(kDefaultSeconds);
     for (const ProducerSetup* producer : run.producers(run.affected.timed_out.producers)) {

@@ -127,7 +127,7 @@ std::optional<std::int64_t> EarlyExpiryChecker::last_use(const sim::Event& event
 
 void EarlyExpiryChecker::check(const sim::Event& event, ViolationAbout about,
                                std::optional<std::int64_t> used_ms,
-                               sim::Duration NodeTimeouts::*timeout) {
+                               sim::Duration NodeTimeouts::* timeout) {
     const auto node =
         std::ranges::find(setup_->nodes, trace_.name(event.emitter->process), &NodeSetup::name);
     if (!used_ms || node == setup_->nodes.end() || !node->timeouts) return;

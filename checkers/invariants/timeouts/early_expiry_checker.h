@@ -59,7 +59,7 @@ private:
     void on_offsets(const Uses& event);
     void on_transaction(const sim::Event& event, const model::TransactionStateChanged& fact);
     void check(const sim::Event& event, ViolationAbout about, std::optional<std::int64_t> used_ms,
-               sim::Duration NodeTimeouts::*timeout);
+               sim::Duration NodeTimeouts::* timeout);
 
     const sim::Trace& trace_;
     PartitionHistory& shadows_;

@@ -14,7 +14,7 @@ constexpr std::int64_t kPlainInteger = std::int64_t{1} << 62;
 // elements of the next operation start.
 template <class T>
 std::span<const T> part(const std::vector<T>& all, std::span<const History::Operation> operations,
-                        OpId id, std::uint32_t History::Operation::*first) {
+                        OpId id, std::uint32_t History::Operation::* first) {
     const std::size_t begin = operations[id.value()].*first;
     const std::size_t next = id.value() + std::size_t{1};
     const std::size_t end = next < operations.size() ? operations[next].*first : all.size();

@@ -126,7 +126,7 @@ void ProcessHistory::on_activity(const Events& event, Entry& process) {
 }
 
 void ProcessHistory::on_host(const Events& event, Entry& process) {
-    const auto mark = [&](std::optional<sim::EventId> Node::*last) {
+    const auto mark = [&](std::optional<sim::EventId> Node::* last) {
         if (process.node) process.node->*last = event.id;
     };
     process.had_disk_fault |= !event.as<sim::HostLostPower>() && !event.as<sim::WallClockJumped>();

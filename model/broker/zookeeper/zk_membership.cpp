@@ -18,17 +18,13 @@ ZkMembership::ZkMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogMa
       incarnation_(owner.incarnation()),
       cache_(setup.config),
       controllers_(setup.config, cache_,
-                   [this](const auto& broker) {
-    return broker_.address_of(broker); }),
+                   [this](const auto& broker) { return broker_.address_of(broker); }),
       controller_(incarnation_, zookeeper,
                   {.config = setup.config,
-                   .broker_image = [this]() -> const auto& { return cache_.image();
-}
-, .register_again = [this](sim::Fiber& fiber) { return register_broker(fiber); }
-}),
+                   .broker_image = [this]() -> const auto& { return cache_.image(); },
+                   .register_again = [this](sim::Fiber& fiber) { return register_broker(fiber); }}),
       configs_(setup.config.node_id, zookeeper, cache_, *this,
-               [this] {
-    controller_.on_unclean_election_enabled(); }),
+               [this] { controller_.on_unclean_election_enabled(); }),
       control_requests_({.config = setup.config,
                          .membership = *this,
                          .logs = logs,
@@ -39,7 +35,7 @@ ZkMembership::ZkMembership(sim::Fiber& owner, const NodeSetup& setup, log::LogMa
                 .controller = controller_,
                 .image_changed = image_changed_,
                 .control_requests = control_requests_,
-.cache = cache_},
+                .cache = cache_},
       broker_(owner, {.setup = setup,
                       .logs = logs,
                       .cpu = cpu,

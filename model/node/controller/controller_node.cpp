@@ -43,9 +43,7 @@ void ControllerNode::run(sim::Fiber& fiber) {
     tasks.spawn([&](sim::Fiber& task) {
         const config::BrokerConfig& config = services_.setup.config;
         const RequestDispatch<ControllerServices> dispatch(controller_requests(), services_, cpu_);
-        const auto image = [this]() -> auto& {
-            return controller_.committed_image();
-        };
+        const auto image = [this]() -> auto& { return controller_.committed_image(); };
         rpc::Server server(
             {.port = rpc::kControllerPort,
              .apis = versions_of(controller_requests()),

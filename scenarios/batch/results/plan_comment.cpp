@@ -21,7 +21,7 @@ namespace {
 /// A line of the comment, and the field that it contains.
 struct FailureLine {
     std::string_view prefix;
-    std::string Failure::*field;
+    std::string Failure::* field;
 };
 constexpr std::array kFailureLines{FailureLine{"# violates   ", &Failure::property},
                                    FailureLine{"# summary    ", &Failure::summary},

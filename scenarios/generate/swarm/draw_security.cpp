@@ -53,7 +53,8 @@ void draw_acls(const Features& features, Draws draws, Scenario& scenario) {
     if (draws.percent(30)) scenario.cluster.config["allow.everyone.if.no.acl.found"] = "true";
     std::vector<AclPlan>& acls = scenario.security.acls;
     const auto allow = [&](const std::string& user, std::vector<std::string> operations,
-                           std::optional<std::string> AclPlan::*resource, const std::string& name) {
+                           std::optional<std::string> AclPlan::* resource,
+                           const std::string& name) {
         AclPlan acl{.user = draws.percent(15) ? "*" : user, .allow = std::move(operations)};
         acl.*resource = draw_pattern(name, draws);
         acls.push_back(std::move(acl));

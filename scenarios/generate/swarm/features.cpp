@@ -11,7 +11,7 @@ namespace assize::scenarios {
 namespace {
 
 struct Feature {
-    bool Features::*is_used;
+    bool Features::* is_used;
     std::string_view name;
     std::string_view words;
     std::uint32_t percent;  // The default percentage of runs that use the feature.

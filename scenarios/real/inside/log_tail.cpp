@@ -78,8 +78,7 @@ std::string LogTail::shortened(std::string text) const {
     for (std::size_t at = 0; !folder.empty() && (at = text.find(folder + "/")) != text.npos;)
         text.erase(at, folder.size() + 1);
     // Keep only printable ASCII, so that the cut cannot leave half a character.
-    std::ranges::replace_if(
-        text, [](char c) { return c < ' ' || c > '~'; }, '?');
+    std::ranges::replace_if(text, [](char c) { return c < ' ' || c > '~'; }, '?');
     return text.size() <= kLengthMost ? text : text.substr(0, kLengthMost - 3) + "...";
 }
 

@@ -63,7 +63,7 @@ std::string real_path(const Call& call, const std::string& path) {
 }
 
 std::pair<dev_t, ino_t> inode_of(const Call& call, const std::string& path) {
-    struct stat status {};
+    struct stat status{};
     stat(real_path(call, path).c_str(), &status);
     return {status.st_dev, status.st_ino};
 }
@@ -188,7 +188,7 @@ Answer map_file(Call& call) {
 Answer describe_file_system(Call& call) {
     if (!path_in(call, 0)) return kExecute;
     const sim::Disk& disk = call.fiber.host().disk();
-    struct statfs answer {};
+    struct statfs answer{};
     answer.f_bsize = answer.f_frsize = 4096;
     answer.f_blocks = static_cast<fsblkcnt_t>(disk.capacity_bytes() / 4096);
     answer.f_bfree = answer.f_bavail = static_cast<fsblkcnt_t>(disk.free_bytes() / 4096);

@@ -50,7 +50,7 @@ Answer give_ticks(Call& call) {
 }
 
 Answer give_memory(Call& call) {
-    struct sysinfo machine {};
+    struct sysinfo machine{};
     machine.uptime = read_timeval(call, CLOCK_BOOTTIME).tv_sec;
     machine.totalram = machine.freeram = 8;
     machine.mem_unit = 1 << 30;

@@ -24,7 +24,7 @@ struct OpenFile {
     void touch(const Call& call) const;
 
     OwnedDescriptor copy;
-    struct stat status {};
+    struct stat status{};
     std::shared_ptr<sim::File> simulated;  // Null unless this is a file in Guest::disk_folder.
 };
 

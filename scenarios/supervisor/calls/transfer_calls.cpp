@@ -125,41 +125,17 @@ std::vector<CallRow> transfer_calls() {
     using C = Call&;
     return {
         {0, "read", [](C c) { return read_from(c, {one_buffer(c)}); }},
-        {17, "pread64",
-         [](C c) {
-             return read_from(c, {one_buffer(c), c[3]});
-         }},
+        {17, "pread64", [](C c) { return read_from(c, {one_buffer(c), c[3]}); }},
         {19, "readv", [](C c) { return read_from(c, {buffers_at(c, c[1], c[2])}); }},
-        {295, "preadv",
-         [](C c) {
-             return read_from(c, {buffers_at(c, c[1], c[2]), c[3]});
-         }},
-        {45, "recvfrom",
-         [](C c) {
-             return read_from(c, {{}, -1, c[3]});
-         }},
-        {47, "recvmsg",
-         [](C c) {
-             return read_from(c, {{}, -1, c[2]});
-         }},
+        {295, "preadv", [](C c) { return read_from(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
+        {45, "recvfrom", [](C c) { return read_from(c, {{}, -1, c[3]}); }},
+        {47, "recvmsg", [](C c) { return read_from(c, {{}, -1, c[2]}); }},
         {1, "write", [](C c) { return write_to(c, {one_buffer(c)}); }},
-        {18, "pwrite64",
-         [](C c) {
-             return write_to(c, {one_buffer(c), c[3]});
-         }},
+        {18, "pwrite64", [](C c) { return write_to(c, {one_buffer(c), c[3]}); }},
         {20, "writev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2])}); }},
-        {296, "pwritev",
-         [](C c) {
-             return write_to(c, {buffers_at(c, c[1], c[2]), c[3]});
-         }},
-        {44, "sendto",
-         [](C c) {
-             return write_to(c, {one_buffer(c), -1, c[3]});
-         }},
-        {46, "sendmsg",
-         [](C c) {
-             return write_to(c, {buffers_of_message(c), -1, c[2]});
-         }},
+        {296, "pwritev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
+        {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3]}); }},
+        {46, "sendmsg", [](C c) { return write_to(c, {buffers_of_message(c), -1, c[2]}); }},
         {40, "sendfile", send_file},
         {275, "splice", reject_call},
         {327, "preadv2", reject_call},

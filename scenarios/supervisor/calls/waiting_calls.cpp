@@ -140,8 +140,7 @@ Answer wait_in_select(Call& call, std::int64_t unit, std::int64_t mask) {
 }
 
 Answer wait_for_signal(Call& call, std::int64_t mask) {
-    call.wait(
-        sim::Deadline::never(), [] { return false; }, mask);
+    call.wait(sim::Deadline::never(), [] { return false; }, mask);
     return kExecute;
 }
 

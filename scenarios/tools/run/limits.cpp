@@ -60,7 +60,7 @@ LimitGuard::LimitGuard(const Limits& limits, const std::string& reproduce,
     check_memory();
     active_limit_guard = this;
     // The handler is never uninstalled, because a last tick may arrive after the timer is deleted.
-    struct sigaction action {};
+    struct sigaction action{};
     action.sa_handler = &on_tick;
     action.sa_flags = SA_RESTART | SA_ONSTACK;
     sigaction(SIGALRM, &action, nullptr);

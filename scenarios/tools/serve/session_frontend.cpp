@@ -169,8 +169,7 @@ void SessionFrontend::on_refused(const std::string& line) {
     constexpr std::size_t kLineBytesMax = 200;
     // Shorten and sanitize the line, because it contains names that clients chose.
     std::string shown = line.substr(0, kLineBytesMax);
-    std::ranges::replace_if(
-        shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
+    std::ranges::replace_if(shown, [](unsigned char c) { return c < ' ' || c > '~'; }, '?');
     if (refusals_.size() < kLinesMax && refusals_.insert(shown).second) say(shown);
 }
 

@@ -138,7 +138,7 @@ double swept_ms(sim::Duration time) {
 }
 
 SweptValue in_slowest_period(const std::vector<LatencySummary>& periods,
-                             sim::Duration LatencySummary::*percentile) {
+                             sim::Duration LatencySummary::* percentile) {
     if (periods.empty()) return std::nullopt;
     return swept_ms(std::ranges::max(periods, {}, percentile).*percentile);
 }

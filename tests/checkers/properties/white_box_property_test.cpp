@@ -388,18 +388,11 @@ TEST(InSyncReplicas, rejects_what_cannot_be_in_sync) {
                  follow(t, 2, 0, 1);
                  note_follower(t, 2, 1);
              }},
-            {"an ISR beyond the replicas",
-             [](ToldTrial& t) {
-                 t.decide({.isr = {1, 4}});
-             }},
+            {"an ISR beyond the replicas", [](ToldTrial& t) { t.decide({.isr = {1, 4}}); }},
             {"somebody in ISR and ELR", [](ToldTrial& t) { t.decide({.isr = {1}, .elr = {1}}); }},
             {"an ELR though enough are in sync",
-             [](ToldTrial& t) {
-                 t.decide({.isr = {1, 2}, .elr = {3}});
-             }},
-            {"a leader that is not in sync", [](ToldTrial& t) {
-                 t.decide({.isr = {2, 3}});
-             }}});
+             [](ToldTrial& t) { t.decide({.isr = {1, 2}, .elr = {3}}); }},
+            {"a leader that is not in sync", [](ToldTrial& t) { t.decide({.isr = {2, 3}}); }}});
 }
 
 TEST(LogIntegrity, accepts_logs_that_grow_and_come_back) {

@@ -13,8 +13,8 @@
 #include "model/client/producer.h"
 #include "tests/model/client/fake_cluster.h"
 #include "tests/model/client/fake_transactions.h"
-#include "tests/transcript.h"
 #include "tests/source_path.h"
+#include "tests/transcript.h"
 
 namespace assize::model::client {
 namespace {
@@ -154,7 +154,9 @@ class Transactions : public testing::TestWithParam<const char*> {};
 
 TEST_P(Transactions, go_as_their_transcript_tells) {
     TransactionsStory story;
-    expect_transcript(fmt::format("{}/{}.txt", source_path("tests/model/client/transactions"), GetParam()), std::ref(story));
+    expect_transcript(
+        fmt::format("{}/{}.txt", source_path("tests/model/client/transactions"), GetParam()),
+        std::ref(story));
 }
 
 INSTANTIATE_TEST_SUITE_P(Stories, Transactions,

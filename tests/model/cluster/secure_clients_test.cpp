@@ -156,7 +156,7 @@ TEST(SecureClients, bare_tokens_are_accepted_and_a_forged_nonce_is_not) {
     world.run([&](sim::Fiber& fiber, Admin& admin) {
         EXPECT_TRUE(admin.alter_scram_credential(fiber, "admin", "SCRAM-SHA-256", "admin-secret"));
         fiber.sleep(1_s);
-        const auto described = [&](const char* mechanism, bool config::ClientSecurity::*option) {
+        const auto described = [&](const char* mechanism, bool config::ClientSecurity::* option) {
             auto config = world.as<config::AdminConfig>("admin", {{"sasl.mechanism", mechanism}});
             config.security.*option = true;
             const auto result =

@@ -103,37 +103,22 @@ TEST_F(AlterPartitionTest, checks_are_made_in_kafkas_order) {
         {"an old partition epoch", [&](Wanted& w) { everything_else(w), w.partition_epoch = 4; }, 1,
          "INVALID_UPDATE_VERSION"},
         {"nonsense for an ISR", everything_else, 1, "INVALID_REQUEST"},
-        {"a duplicate",
-         [](Wanted& w) {
-             w.new_isr_with_epochs = {{1, 10}, {3, 30}, {3, 30}};
-         },
-         1, "INVALID_REQUEST"},
-        {"no replica",
-         [](Wanted& w) {
-             w.new_isr_with_epochs = {{1, 10}, {3, 30}, {9, 90}};
-         },
-         1, "INVALID_REQUEST"},
-        {"no leader in it",
-         [](Wanted& w) {
-             w.new_isr_with_epochs = {{2, 20}, {3, 30}};
-         },
-         1, "INVALID_REQUEST"},
+        {"a duplicate", [](Wanted& w) { w.new_isr_with_epochs = {{1, 10}, {3, 30}, {3, 30}}; }, 1,
+         "INVALID_REQUEST"},
+        {"no replica", [](Wanted& w) { w.new_isr_with_epochs = {{1, 10}, {3, 30}, {9, 90}}; }, 1,
+         "INVALID_REQUEST"},
+        {"no leader in it", [](Wanted& w) { w.new_isr_with_epochs = {{2, 20}, {3, 30}}; }, 1,
+         "INVALID_REQUEST"},
         {"nobody at all", [](Wanted& w) { w.new_isr_with_epochs.clear(); }, 1, "INVALID_REQUEST"},
         {"recovering with others", [](Wanted& w) { w.leader_recovery_state = 1; }, 1,
          "INVALID_REQUEST"},
         {"recovering from nothing",
-         [](Wanted& w) {
-             w.leader_recovery_state = 1, w.new_isr_with_epochs = {{1, 10}};
-         },
-         1, "INVALID_REQUEST"},
+         [](Wanted& w) { w.leader_recovery_state = 1, w.new_isr_with_epochs = {{1, 10}}; }, 1,
+         "INVALID_REQUEST"},
         {"no such recovery state", [](Wanted& w) { w.leader_recovery_state = 7; }, 1,
          "INVALID_REQUEST"},
         {"somebody fenced", [](Wanted&) {}, 1, "INELIGIBLE_REPLICA"},
-        {"nothing",
-         [](Wanted& w) {
-             w.new_isr_with_epochs = {{1, 10}, {2, 20}};
-         },
-         1, "NONE"},
+        {"nothing", [](Wanted& w) { w.new_isr_with_epochs = {{1, 10}, {2, 20}}; }, 1, "NONE"},
     };
     for (const Row& row : rows) {
         Wanted partition = wanted();

@@ -122,9 +122,7 @@ TEST_F(ClusterControlTest, registrations_that_make_no_sense_are_refused) {
     level.name = "metadata.version";
     level.feature_level = 21;
     state_.apply(level);
-    EXPECT_EQ(with([](auto& r) {
-                  r.features = {{"metadata.version", 1, 20}};
-              }),
+    EXPECT_EQ(with([](auto& r) { r.features = {{"metadata.version", 1, 20}}; }),
               "UNSUPPORTED_VERSION");
     EXPECT_EQ(with([](auto& r) { r.features.clear(); }), "UNSUPPORTED_VERSION");
     EXPECT_EQ(with([](auto& r) { r.features = {{"metadata.version", 1, 21}}; }), "registered");

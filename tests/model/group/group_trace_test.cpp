@@ -16,8 +16,8 @@
 #include "sim/host.h"
 #include "sim/simulation.h"
 #include "tests/model/group/consumers.h"
-#include "tests/transcript.h"
 #include "tests/source_path.h"
+#include "tests/transcript.h"
 
 namespace assize::model::group {
 namespace {

@@ -102,9 +102,13 @@ TEST(Client, an_answer_that_nobody_wants_is_dropped) {
     world.serve();
     Texts answers;
     world.use([&](sim::Fiber& fiber, Client& client) {
-        { const auto dropped = client.send(fiber, ask("one"), kVersion); }
+        {
+            const auto dropped = client.send(fiber, ask("one"), kVersion);
+        }
         answers.push_back(asked(fiber, client, "two"));
-        { const auto dropped = client.send(fiber, ask("three"), kVersion); }
+        {
+            const auto dropped = client.send(fiber, ask("three"), kVersion);
+        }
         fiber.sleep(1_s);
         answers.push_back(asked(fiber, client, "four"));
     });

@@ -106,7 +106,9 @@ TEST(MessageFacts, answers_name_their_requests_however_many_are_in_flight) {
     world.serve();
     world.use([&](sim::Fiber& fiber, Client& client) {
         auto first = client.send(fiber, ask("slow"), kVersion);
-        { const auto dropped = client.send(fiber, ask("two"), kVersion); }
+        {
+            const auto dropped = client.send(fiber, ask("two"), kVersion);
+        }
         EXPECT_TRUE(client.send_only(fiber, ask("none"), kVersion));
         auto last = client.send(fiber, ask("four"), kVersion);
         last->wait(fiber, fiber.after(10_s));

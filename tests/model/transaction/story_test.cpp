@@ -10,8 +10,8 @@
 
 #include "model/planted_bug_list.h"
 #include "tests/model/transaction/coordinator_world.h"
-#include "tests/transcript.h"
 #include "tests/source_path.h"
+#include "tests/transcript.h"
 
 namespace assize::model::transaction {
 namespace {

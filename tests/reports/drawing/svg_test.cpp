@@ -25,7 +25,8 @@ std::string content_of(const std::filesystem::path& path) {
 
 // With ASSIZE_REWRITE=1, writes it instead: look at the picture before you commit that.
 void expect_golden(const std::string& name, const std::string& content) {
-    const std::filesystem::path path = std::filesystem::path(source_path("tests/reports/drawing/golden")) / name;
+    const std::filesystem::path path =
+        std::filesystem::path(source_path("tests/reports/drawing/golden")) / name;
     if (std::getenv("ASSIZE_REWRITE") != nullptr) {
         std::filesystem::create_directories(source_path("tests/reports/drawing/golden"));
         std::ofstream(path, std::ios::binary) << content;

@@ -12,7 +12,8 @@
 namespace assize::reports {
 
 void expect_golden(std::string_view name, std::string_view text) {
-    const std::filesystem::path path = std::filesystem::path(source_path("tests/reports/timeline/golden")) / name;
+    const std::filesystem::path path =
+        std::filesystem::path(source_path("tests/reports/timeline/golden")) / name;
     if (std::getenv("ASSIZE_REWRITE") != nullptr) {
         std::filesystem::create_directories(source_path("tests/reports/timeline/golden"));
         std::ofstream(path, std::ios::binary) << text;

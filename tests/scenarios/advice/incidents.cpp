@@ -11,7 +11,8 @@
 namespace assize::scenarios {
 
 Plan plan_of_incident(std::string_view name) {
-    return plan_of(read_scenario_in(source_path("tests/scenarios/advice/incidents"), std::string(name)), 1);
+    return plan_of(
+        read_scenario_in(source_path("tests/scenarios/advice/incidents"), std::string(name)), 1);
 }
 
 Plan short_plan_with(std::string_view lines) {

@@ -104,8 +104,7 @@ void expect_documented(const std::string& manual) {
 }
 
 TEST(Manual, has_every_key) {
-    const std::string manual =
-        text_of(source_path("docs/scenarios.md"));
+    const std::string manual = text_of(source_path("docs/scenarios.md"));
     expect_documented<Scenario>(manual);
     expect_documented<ClusterScenario>(manual);
     expect_documented<NodeScenario>(manual);

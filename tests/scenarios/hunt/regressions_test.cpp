@@ -59,9 +59,12 @@ std::vector<std::string> names_to_reach(const std::string& text) {
 /// Returns their paths within the folder, without extension.
 std::vector<std::string> kept_plans() {
     std::vector<std::string> names;
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(source_path("tests/scenarios/hunt/regressions"))) {
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(
+             source_path("tests/scenarios/hunt/regressions"))) {
         if (entry.path().extension() != ".toml") continue;
-        names.push_back(entry.path().lexically_relative(source_path("tests/scenarios/hunt/regressions")).replace_extension());
+        names.push_back(entry.path()
+                            .lexically_relative(source_path("tests/scenarios/hunt/regressions"))
+                            .replace_extension());
     }
     std::ranges::sort(names);
     return names;
@@ -70,7 +73,8 @@ std::vector<std::string> kept_plans() {
 class KeptPlan : public testing::TestWithParam<std::string> {};
 
 TEST_P(KeptPlan, reaches_its_cause_and_no_other) {
-    const std::string path = source_path("tests/scenarios/hunt/regressions/") + GetParam() + ".toml";
+    const std::string path =
+        source_path("tests/scenarios/hunt/regressions/") + GetParam() + ".toml";
     const auto text = read_whole_file(path);
     ASSERT_TRUE(text) << text.error();
     const auto plan = read_plan(*text, path);

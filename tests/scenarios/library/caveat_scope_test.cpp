@@ -344,7 +344,8 @@ const std::vector<Pairing> kPairings{
 Scenario with(Scenario scenario, const Bystander& bystander, const Pairing& pairing) {
     const sim::Duration begin =
         pairing.start == kAfter ? scenario.phases.faults + pairing.wait : 0_s;
-    Scenario added = read_scenario_in(source_path("tests/scenarios/library/bystanders"), std::string(bystander.file));
+    Scenario added = read_scenario_in(source_path("tests/scenarios/library/bystanders"),
+                                      std::string(bystander.file));
     scenario.bug = added.bug;
     scenario.phases.faults = std::max(scenario.phases.faults, begin + added.phases.faults);
     const auto replicas = static_cast<std::int16_t>(std::min(scenario.cluster.brokers, 3));
@@ -454,8 +455,10 @@ TEST(Pairings, have_each_caveat) {
 }
 
 TEST(Pairings, break_no_promise_without_their_bugs) {
-    for (const auto& entry : std::filesystem::directory_iterator(source_path("tests/scenarios/library/bystanders"))) {
-        Scenario scenario = read_scenario_in(source_path("tests/scenarios/library/bystanders"), entry.path().stem());
+    for (const auto& entry :
+         std::filesystem::directory_iterator(source_path("tests/scenarios/library/bystanders"))) {
+        Scenario scenario = read_scenario_in(source_path("tests/scenarios/library/bystanders"),
+                                             entry.path().stem());
         scenario.bug.reset();
         const RunResult result = run(plan_of(scenario, scenario.seed));
         EXPECT_EQ(result.verdict.result, checkers::Result::kHeld) << scenario.name;

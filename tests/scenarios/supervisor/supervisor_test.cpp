@@ -105,8 +105,8 @@ protected:
     }
 
     /// Checks that the seed determines the program's output, and returns the output for seed 1.
-    static std::string check_seed_decides(
-        const Argv& command, const std::filesystem::path& guest = kGuestProgram) {
+    static std::string check_seed_decides(const Argv& command,
+                                          const std::filesystem::path& guest = kGuestProgram) {
         const auto run = [&](std::uint64_t seed) {
             Computer machine(seed);
             machine.guest = guest;
@@ -143,8 +143,9 @@ TEST_F(Supervised, TheSeedDecidesTheOrderOfThreads) {
 
 TEST_F(Supervised, AStaticGoProgramRepeats) {
     const PrivateFolder folder = *make_private_folder();
-    const auto built = run_and_capture({"env", "CGO_ENABLED=0", "go", "build", "-o",
-                                        *folder / "guest", source_path("tests/scenarios/supervisor/guest.go")});
+    const auto built =
+        run_and_capture({"env", "CGO_ENABLED=0", "go", "build", "-o", *folder / "guest",
+                         source_path("tests/scenarios/supervisor/guest.go")});
     ASSERT_EQ(built.value().exit_status, 0);
     EXPECT_THAT(check_seed_decides({"/srv/guest"}, *folder / "guest"), HasSubstr(" 1m0s "));
 }

@@ -466,9 +466,8 @@ sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names) {
 }
 
 bool may_have_harm(const Row& row, const std::set<Harm>& harms) {
-    return std::ranges::any_of(harms, [&](Harm harm) {
-        return wording::Place{&row, harm}.is_unknown();
-    });
+    return std::ranges::any_of(harms,
+                               [&](Harm harm) { return wording::Place{&row, harm}.is_unknown(); });
 }
 
 bool has_harm(const Row& row, const std::set<Harm>& harms) {

@@ -297,9 +297,7 @@ TEST(Authorized, a_decision_is_about_the_client_also_if_the_request_is_forwarded
                      {[](auto& t) { forward(t, "User:node"); }, "created a topic"},
                      {[](auto& t) { forward(t, "User:bob"); }, "that another principal sent"},
                      {[](auto& t) { forward(t, "User:admin", false); }, "that User:node forwarded"},
-                     {[](auto& t) {
-                          t.connect(), t.request(), t.decide({true, "User:admin"});
-                      },
+                     {[](auto& t) { t.connect(), t.request(), t.decide({true, "User:admin"}); },
                       "request of User:alice"}});
 }
 
@@ -332,18 +330,12 @@ TEST(Authorized, an_effect_needs_a_decision_that_allows_it) {
          {[](auto& t) { send(t, "producer-2"), t.ask({}), t.append(1, 0, 0); }, "appended a batch"},
          {[](auto& t) { t.ask({}), t.request(), t.append(1, 0, 0); },
           "not allowed Write on Topic:orders"},
-         {[](auto& t) {
-              t.ask({false, "User:bob"}), t.append(1, 0, 0);
-          },
-          "appended a batch"},
+         {[](auto& t) { t.ask({false, "User:bob"}), t.append(1, 0, 0); }, "appended a batch"},
          {[](auto& t) { t.ask(kReadTopic), read(t), t.copy(1, 0, 0); }, "held"},
          {[](auto& t) { t.ask({}), read(t); }, "returned records"},
          {[](auto& t) { t.ask(kReadTopic), t.decide(kReadGroup), commit(t); }, "held"},
          {[](auto& t) { t.ask(kReadGroup), commit(t); }, "committed an offset"},
-         {[](auto& t) {
-              t.ask({true, "User:admin", AclAction::kCreate}), create(t);
-          },
-          "held"},
+         {[](auto& t) { t.ask({true, "User:admin", AclAction::kCreate}), create(t); }, "held"},
          {[](auto& t) { t.ask(kReadGroup), join(t); }, "held"},
          {[](auto& t) { t.ask({}), load(t), join(t); }, "held"},
          {[](auto& t) { t.ask({}), load(t), t.wait(1_ms), join(t); }, "added a member"},
@@ -386,14 +378,9 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
           "held"},
          {[](auto& t) { t.remove("0"), acknowledge(t, true); },
           "was acknowledged, and is not committed"},
-         {[](auto& t) {
-              t.tell("broker-1", model::MetadataRefused{1, "no ACL 0"});
-          },
+         {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no ACL 0"}); },
           "broker-1 stopped"},  // KAFKA-13889
-         {[](auto& t) {
-              t.tell("broker-1", model::MetadataRefused{1, "no topic"});
-          },
-          "held"},
+         {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no topic"}); }, "held"},
          {[](auto& t) {
               t.add({}), t.apply("broker-3"),
                   t.tell("broker-3",

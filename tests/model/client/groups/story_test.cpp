@@ -15,8 +15,8 @@
 #include "model/config/words.h"
 #include "tests/model/client/groups/group_member.h"
 #include "tests/model/cluster/world.h"
-#include "tests/transcript.h"
 #include "tests/source_path.h"
+#include "tests/transcript.h"
 
 namespace assize::model::client {
 namespace {

@@ -131,7 +131,8 @@ class QuorumTranscript : public testing::TestWithParam<const char*> {};
 
 TEST_P(QuorumTranscript, matches_the_recorded_transcript) {
     expect_transcript(
-        fmt::format("{}/{}.txt", source_path("tests/model/controller/kraft/transcripts"), GetParam()),
+        fmt::format("{}/{}.txt", source_path("tests/model/controller/kraft/transcripts"),
+                    GetParam()),
         [story = std::make_shared<QuorumStory>()](const Words& words) { return (*story)(words); });
 }
 

@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "tests/model/group/modern/group_world.h"
-#include "tests/transcript.h"
 #include "tests/source_path.h"
+#include "tests/transcript.h"
 
 namespace assize::model::group {
 namespace {
@@ -177,8 +177,9 @@ private:
     }
 
     std::string fetch(const Words& words) const {
-        const wire::OffsetFetchRequest::Group request{
-            .group_id = kStoryGroup, .member_id = words.at(1), .member_epoch = std::stoi(words.at(2))};
+        const wire::OffsetFetchRequest::Group request{.group_id = kStoryGroup,
+                                                      .member_id = words.at(1),
+                                                      .member_epoch = std::stoi(words.at(2))};
         return std::string(to_string(world_->groups().check_fetch(request)));
     }
 
@@ -188,14 +189,16 @@ private:
 class ModernGroupTranscripts : public testing::TestWithParam<std::string> {};
 
 TEST_P(ModernGroupTranscripts, matches_the_recorded_transcript) {
-    expect_transcript(
-        source_path("tests/model/group/modern/transcripts/") + GetParam() + ".txt",
-        [story = std::make_shared<ModernGroupStory>()](const Words& words) { return (*story)(words); });
+    expect_transcript(source_path("tests/model/group/modern/transcripts/") + GetParam() + ".txt",
+                      [story = std::make_shared<ModernGroupStory>()](const Words& words) {
+                          return (*story)(words);
+                      });
 }
 
 std::vector<std::string> stories() {
     std::vector<std::string> names;
-    for (const auto& file : std::filesystem::directory_iterator(source_path("tests/model/group/modern/transcripts"))) {
+    for (const auto& file :
+         std::filesystem::directory_iterator(source_path("tests/model/group/modern/transcripts"))) {
         names.push_back(file.path().stem());
     }
     std::ranges::sort(names);

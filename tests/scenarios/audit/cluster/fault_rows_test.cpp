@@ -13,7 +13,7 @@ using model::config::Scope;
 
 /// Returns true if one of the first runs of a row has that harm.
 bool row_shows(const Deployment& deployment, std::string_view fault,
-               std::int64_t checkers::RunImpact::*harm, std::uint64_t runs = 20) {
+               std::int64_t checkers::RunImpact::* harm, std::uint64_t runs = 20) {
     const SmallCluster cluster = valid_cluster_of(deployment);
     for (std::uint64_t seed = 5; seed < 5 + runs; ++seed) {
         const RunResult result = run(plan_of(cluster, fault, seed));

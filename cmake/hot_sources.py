@@ -32,7 +32,7 @@ TRAINING = {
 # Optimised code is about this many times faster.
 SPEEDUP = 8
 # A source is hot if optimising it saves this share of the training's time for each kB of its text.
-MIN_SAVING_PER_KB = 0.0001
+MIN_SAVING_PER_KB = 0.0002
 
 
 def output_of(*command: object, **options: object) -> str:

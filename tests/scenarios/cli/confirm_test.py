@@ -182,6 +182,7 @@ class Confirm(WithStandIn):
         (self.folder / "real.toml").write_text(f'on = "{self.on}"\n{plan}', "utf-8")
         self.environment["STAND_IN_FAILURE"] = "the plan has chosen the stand-in"
         answer = self.call(PROGRAM, "confirm", "real.toml", "--attempts=1", "--real-time",
+                           "--allow-jars", self.folder / "kafka",
                            code=UNDECIDED)
         self.assertIn("the plan has chosen the stand-in", answer.stderr)
         self.assertNotIn("target",

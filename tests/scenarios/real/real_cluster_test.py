@@ -76,8 +76,9 @@ class RealClusterTest(unittest.TestCase):
         self.assertEqual(verdict["clock"], "real")
         self.assertIn(f"--on {self.on} --real-time", verdict["reproduce"])
         for command in "replay", "shrink", "why", "diff", "timeline":
-            done = subprocess.run([PROGRAM, command, verdict["folder"]], capture_output=True,
-                                  text=True, check=False)
+            done = subprocess.run([PROGRAM, command, verdict["folder"], "--allow-jars",
+                                   self.folder / "kafka"],
+                                  capture_output=True, text=True, check=False)
             self.assertEqual(done.returncode, 0 if command == "timeline" else 65, done.stderr)
             self.assertIn("real Kafka", done.stdout + done.stderr)
 

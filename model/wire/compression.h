@@ -29,10 +29,10 @@ std::optional<Compression> compression_named(std::string_view name);
 /// socket.request.max.bytes).
 inline constexpr std::size_t kUnpackedSizeMax = 104'857'600;
 
-/// Compresses `bytes` as Kafka does; without a level, with the codec's default. The output depends
-/// only on the input and on the version of the library.
-/// Requires: a level that Kafka allows: 1 to 9 or -1 for gzip, 1 to 17 for lz4, -131072 to 22 for
-/// zstd.
+/// Compresses `bytes` as Kafka does; without a level, with the codec's default. The output is a
+/// part of the trace, so a test checks that it is equal with all supported versions of the
+/// libraries. Requires: a level that Kafka allows: 1 to 9 or -1 for gzip, 1 to 17 for lz4, -131072
+/// to 22 for zstd.
 std::vector<std::byte> compress(Compression compression, std::span<const std::byte> bytes,
                                 std::optional<std::int32_t> level = std::nullopt);
 

@@ -31,13 +31,15 @@ Unpacked lz4_decompress(std::span<const std::byte> bytes, std::size_t limit);
 
 /// Writes blocks of 32 KiB in the framing of snappy-java ("xerial"), like Java. Reads that framing
 /// and a single raw block, which librdkafka and others write.
+/// Departs: the encoder is our own, because the output of the library differs between its versions.
 std::vector<std::byte> snappy_compress(std::span<const std::byte> bytes);
 
 Unpacked snappy_decompress(std::span<const std::byte> bytes, std::size_t limit);
 
-/// Writes a zstd frame; the default level is 3. Departs: a frame that needs a window above 8 MiB is
-/// malformed, so that no header can request 128 MiB (levels 20 to 22 write such frames for batches
-/// of that size).
+/// Writes a zstd frame. Departs: each level that is not negative works like level 1, because the
+/// output of higher levels differs between versions of the library. A frame that needs a window
+/// above 8 MiB is malformed, so that no header can request 128 MiB (levels 20 to 22 write such
+/// frames for batches of that size).
 std::vector<std::byte> zstd_compress(std::span<const std::byte> bytes,
                                      std::optional<std::int32_t> level);
 

@@ -70,27 +70,64 @@ Unpacked unpack_framed(std::span<const std::byte> bytes, std::size_t limit) {
     return unpacked;
 }
 
+/// Appends one raw block. Like the library, it copies from the last place that started with the
+/// same four bytes. Source: format_description.txt of Snappy.
+/// Requires: the block has at most kBlockSize bytes.
+void pack_block(std::span<const std::byte> block, std::vector<std::byte>& packed) {
+    constexpr std::size_t kCopyMin = 4;
+    constexpr std::size_t kCopyMax = 64;
+    constexpr std::size_t kShortLiteralMax = 60;
+    constexpr std::size_t kLongLiteralTag = 61 << 2;
+    constexpr int kHashBits = 12;
+    const auto put = [&](auto... bytes) { (packed.push_back(static_cast<std::byte>(bytes)), ...); };
+    const auto put_literal = [&](std::span<const std::byte> literal) {
+        if (literal.size() > kShortLiteralMax) {
+            put(kLongLiteralTag, literal.size() - 1, (literal.size() - 1) >> 8);
+        } else if (!literal.empty()) {
+            put((literal.size() - 1) << 2);
+        }
+        packed.insert(packed.end(), literal.begin(), literal.end());
+    };
+    for (std::size_t size = block.size(); size > 0; size >>= 7) put(size > 127 ? size | 128 : size);
+
+    std::array<std::uint16_t, 1 << kHashBits> last_place{};
+    std::size_t written = 0;
+    for (std::size_t at = 1; at + kCopyMin <= block.size(); at = std::max(at + 1, written)) {
+        const auto hash =
+            load_big_endian<std::uint32_t>(&block[at]) * 0x1e35a7bd >> (32 - kHashBits);
+        const std::size_t distance = at - last_place[hash];
+        last_place[hash] = static_cast<std::uint16_t>(at);
+        const std::size_t longest = std::min(kCopyMax, block.size() - at);
+        std::size_t length = 0;
+        while (length < longest && block[at + length] == block[at + length - distance]) ++length;
+        if (length < kCopyMin) continue;
+        put_literal(block.subspan(written, at - written));
+        if (length < 12 && distance < 2048) {
+            put(distance >> 8 << 5 | (length - kCopyMin) << 2 | 1, distance);
+        } else {
+            put((length - 1) << 2 | 2, distance, distance >> 8);
+        }
+        written = at + length;
+    }
+    put_literal(block.subspan(written));
+}
+
 }  // namespace
 
 std::vector<std::byte> snappy_compress(std::span<const std::byte> bytes) {
-    const std::size_t block_count = (bytes.size() + kBlockSize - 1) / kBlockSize;
-    const std::size_t block_bound = kLengthSize + snappy::MaxCompressedLength(kBlockSize);
-    std::vector<std::byte> packed(kHeaderSize + block_count * block_bound);
+    std::vector<std::byte> packed(kHeaderSize);
     std::ranges::copy(kMagic, packed.begin());
     store_big_endian(packed.data() + kMagic.size(), kVersion);
     store_big_endian(packed.data() + kMagic.size() + sizeof(kVersion), kVersion);
 
-    std::size_t at = kHeaderSize;
     while (!bytes.empty()) {
         const auto block = bytes.first(std::min(bytes.size(), kBlockSize));
-        std::size_t size = 0;
-        auto* to = reinterpret_cast<char*>(packed.data() + at + kLengthSize);
-        snappy::RawCompress(chars(block), block.size(), to, &size);
-        store_big_endian(packed.data() + at, static_cast<std::int32_t>(size));
-        at += kLengthSize + size;
+        const std::size_t at = packed.size();
+        packed.resize(at + kLengthSize);
+        pack_block(block, packed);
+        store_big_endian(&packed[at], static_cast<std::int32_t>(packed.size() - at - kLengthSize));
         bytes = bytes.subspan(block.size());
     }
-    packed.resize(at);
     return packed;
 }
 

@@ -1,6 +1,7 @@
 
 #include <zstd.h>
 
+#include <algorithm>
 #include <memory>
 
 #include "model/wire/compression/codecs.h"
@@ -22,14 +23,23 @@ std::shared_ptr<ZSTD_DCtx> make_unpacker() {
 
 std::vector<std::byte> zstd_compress(std::span<const std::byte> bytes,
                                      std::optional<std::int32_t> level) {
-    constexpr int kLevel = 3;
+    constexpr int kLevelMax = 1;
+    constexpr std::size_t kPieceSize = 64 * 1024;  // Newer versions split a block of 128 KiB.
     static thread_local const std::shared_ptr<ZSTD_CCtx> packer(ZSTD_createCCtx(), ZSTD_freeCCtx);
     INVARIANT(packer != nullptr, "zstd has memory for a packer");
     std::vector<std::byte> packed(ZSTD_compressBound(bytes.size()));
-    const std::size_t size = ZSTD_compressCCtx(packer.get(), packed.data(), packed.size(),
-                                               bytes.data(), bytes.size(), level.value_or(kLevel));
-    INVARIANT(!ZSTD_isError(size), "ZSTD_compressBound() leaves room for all");
-    packed.resize(size);
+    ZSTD_CCtx_setParameter(packer.get(), ZSTD_c_compressionLevel,
+                           level && *level < 0 ? *level : kLevelMax);
+    ZSTD_CCtx_setPledgedSrcSize(packer.get(), bytes.size());
+    ZSTD_outBuffer out{packed.data(), packed.size(), 0};
+    do {
+        ZSTD_inBuffer piece{bytes.data(), std::min(bytes.size(), kPieceSize), 0};
+        bytes = bytes.subspan(piece.size);
+        const std::size_t left = ZSTD_compressStream2(packer.get(), &out, &piece,
+                                                      bytes.empty() ? ZSTD_e_end : ZSTD_e_flush);
+        INVARIANT(left == 0, "ZSTD_compressBound() leaves room for all");
+    } while (!bytes.empty());
+    packed.resize(out.pos);
     return packed;
 }
 

@@ -7,6 +7,7 @@
 #include <array>
 #include <string>
 
+#include "model/wire/crc32c.h"
 #include "sim/simulation.h"
 #include "tests/model/wire/record_generators.h"
 
@@ -102,6 +103,26 @@ TEST(Compression, packs_better_at_a_higher_level) {
     EXPECT_EQ(size(Compression::kLz4, 9), size(Compression::kLz4, std::nullopt));
     EXPECT_LT(size(Compression::kZstd, 19), size(Compression::kZstd, -5));
     EXPECT_EQ(size(Compression::kZstd, 3), size(Compression::kZstd, std::nullopt));
+}
+
+// If this test fails with a new library, runs with that codec have another trace hash there.
+TEST(Compression, packs_to_the_same_bytes_on_every_system) {
+    std::string text;
+    for (std::int64_t i = 0; i < 60'000; ++i) text += std::to_string(i * i % (977 + i / 50)) + ",";
+    const auto checksum = [&](Compression codec) {
+        std::uint32_t sum = 0;
+        for (std::size_t size = text.size(); size > 0; size /= 3) {
+            const auto bytes = bytes_of(std::string_view(text).substr(0, size));
+            const auto packed = compress(codec, bytes);
+            EXPECT_TRUE(std::ranges::equal(decompress(codec, packed, kLimit).value(), bytes));
+            sum += crc32c(packed);
+        }
+        return sum;
+    };
+    EXPECT_EQ(checksum(Compression::kGzip), 1U);
+    EXPECT_EQ(checksum(Compression::kSnappy), 2U);
+    EXPECT_EQ(checksum(Compression::kLz4), 3U);
+    EXPECT_EQ(checksum(Compression::kZstd), 4U);
 }
 
 TEST(Compression, refuses_a_bomb_at_its_limit_and_no_earlier) {

@@ -49,3 +49,4 @@ if(CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 
 assize_script_test(readme_shows_the_package SCRIPT readme_test.py LABEL house)
+assize_script_test(action SCRIPT action_test.py LABEL house)

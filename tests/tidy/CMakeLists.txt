@@ -20,3 +20,15 @@ assize_script_test(
   "${CMAKE_CURRENT_BINARY_DIR}/alone.txt" "${PROJECT_SOURCE_DIR}" "${PROJECT_BINARY_DIR}/generated")
 set_tests_properties(headers_compile_alone PROPERTIES TIMEOUT 1800 PROCESSORS 2)
 assize_script_test(headers_check_finds_missing_includes SCRIPT headers_test.py LABEL house)
+
+if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS AND CMAKE_EXPORT_COMPILE_COMMANDS)
+  assize_label_needs(house_slow assize)
+  foreach(folder IN ITEMS model checkers reports scenarios tests)
+    assize_script_test(sources_of_${folder}_compile_alone SCRIPT sources.py LABEL house_slow
+                       ARGUMENTS "${PROJECT_BINARY_DIR}" ${folder}/)
+    set_tests_properties(sources_of_${folder}_compile_alone PROPERTIES PROCESSORS 2)
+  endforeach()
+  foreach(folder IN ITEMS sim model checkers reports scenarios)
+    assize_label_needs(house_slow ${folder}_test_headers)
+  endforeach()
+endif()

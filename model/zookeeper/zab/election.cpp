@@ -4,6 +4,8 @@
 #include <functional>
 #include <utility>
 
+#include "sim/network/network.h"
+
 namespace assize::model::zookeeper::zab {
 
 namespace {

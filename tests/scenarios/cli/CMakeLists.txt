@@ -37,3 +37,5 @@ assize_script_test(sweep SCRIPT sweep_test.py LABEL cli ARGUMENTS $<TARGET_FILE:
 assize_script_test(timeline SCRIPT timeline_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    $<TARGET_FILE:write_sample_report>)
 assize_script_test(explain SCRIPT explain_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(untrusted_input SCRIPT untrusted_input_test.py LABEL cli ARGUMENTS
+                   $<TARGET_FILE:assize>)

@@ -60,7 +60,7 @@ assize_hold_to_house_rules(assize_tools)
 target_link_libraries(
   assize_tools
   PUBLIC assize::scenarios nlohmann_json::nlohmann_json
-  PRIVATE CLI11::CLI11 OpenSSL::SSL PkgConfig::httplib rdkafka::rdkafka re2::re2
+  PRIVATE assize_mpi CLI11::CLI11 OpenSSL::SSL PkgConfig::httplib rdkafka::rdkafka re2::re2
           simdjson::simdjson tomlplusplus::tomlplusplus yaml-cpp::yaml-cpp)
 
 target_precompile_headers(assize_tools REUSE_FROM assize_scenarios)
@@ -83,7 +83,7 @@ install(
 set(revision "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp")
 assize_revision(OUTPUT "${revision}" DEPENDS assize_tools assize_scenarios assize_sim)
 assize_executable(assize cli/main/assize.cpp "${revision}")
-target_link_libraries(assize PRIVATE assize_tools assize_mpi)
+target_link_libraries(assize PRIVATE assize_tools)
 install(TARGETS assize)
 assize_run_program(
   assize-run

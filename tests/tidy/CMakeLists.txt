@@ -23,12 +23,12 @@ assize_script_test(headers_check_finds_missing_includes SCRIPT headers_test.py L
 
 if(NOT CMAKE_DISABLE_PRECOMPILE_HEADERS AND CMAKE_EXPORT_COMPILE_COMMANDS)
   assize_label_needs(house_slow assize)
-  foreach(folder IN ITEMS model checkers reports scenarios tests)
+  foreach(folder IN ITEMS model checkers reports scenarios)
     assize_script_test(sources_of_${folder}_compile_alone SCRIPT sources.py LABEL house_slow
                        ARGUMENTS "${PROJECT_BINARY_DIR}" ${folder}/)
     set_tests_properties(sources_of_${folder}_compile_alone PROPERTIES PROCESSORS 2)
   endforeach()
-  foreach(folder IN ITEMS sim model checkers reports scenarios)
-    assize_label_needs(house_slow ${folder}_test_headers)
-  endforeach()
+  assize_script_test(evaluation_order SCRIPT evaluation_order.py LABEL house_slow
+                     ARGUMENTS "${PROJECT_BINARY_DIR}")
+  set_tests_properties(evaluation_order PROPERTIES PROCESSORS 2)
 endif()

@@ -27,7 +27,8 @@ void add_share_group(Episode& episode, Draws& draws) {
          .group_config = {
              {"share.auto.offset.reset", "earliest"},
              {"share.isolation.level", draws.one_of({"read_committed", "read_uncommitted"})}}});
-    episode.add(draw_stop("share-consumer-1", draws), draws.duration(100_ms, 4_s));
+    const sim::Duration length = draws.duration(100_ms, 4_s);
+    episode.add(draw_stop("share-consumer-1", draws), length);
 }
 
 void change_quorum(Episode& episode, Draws& draws) {
@@ -57,8 +58,9 @@ void add_tiered_storage(Episode& episode, Draws& draws) {
     topic.insert({{"remote.storage.enable", "true"},
                   {"local.retention.bytes", "1"},
                   {"segment.ms", "1000"}});
+    const sim::Duration length = draws.duration(1_s, 8_s);
     episode.add(draws.one_of<fault::RemoteStore>({{kFails}, {kHangs}, {kSlow, "brokers", 700_ms}}),
-                draws.duration(1_s, 8_s));
+                length);
 }
 
 void migrate_to_kraft(Episode& episode, Draws& draws) {

@@ -11,18 +11,20 @@ namespace {
 void move_a_node(Episode& episode, Draws& draws) {
     if (draws.percent(30))
         episode.add(fault::Dns{fault::Dns::Effect::kStale}, draws.duration(1_s, 6_s));
-    episode.add(fault::Reschedule{draws.one_of({"random broker", "controller"})},
-                draws.duration(100_ms, 3_s));
+    const sim::Duration length = draws.duration(100_ms, 3_s);
+    episode.add(fault::Reschedule{draws.one_of({"random broker", "controller"})}, length);
 }
 
 void impair_lookups(Episode& episode, Draws& draws) {
     const fault::Dns slow{.effect = fault::Dns::Effect::kSlow, .by = draws.duration(100_ms, 3_s)};
-    episode.add(draws.one_of({fault::Dns{}, slow}), draws.duration(1_s, 6_s));
+    const sim::Duration length = draws.duration(1_s, 6_s);
+    episode.add(draws.one_of({fault::Dns{}, slow}), length);
     episode.add(fault::Reset{{"random broker"}, {"nodes", "clients"}});
 }
 
 void forget_connections(Episode& episode, Draws& draws) {
-    episode.add(fault::IdleTimeout{draws.duration(600_ms, 3_s)}, draws.duration(2_s, 10_s));
+    const sim::Duration length = draws.duration(2_s, 10_s);
+    episode.add(fault::IdleTimeout{draws.duration(600_ms, 3_s)}, length);
 }
 
 void roll_nodes(Episode& episode, Draws& draws) {

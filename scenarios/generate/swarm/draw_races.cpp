@@ -251,13 +251,15 @@ void RaceDrawer::add_change(Change change, Log log, Episode& episode) {
         case Change::kDataLeaderMoves: return move_leader(stage_of(Log::kData), episode);
         case Change::kTransactionCoordinatorMoves:
             return move_leader(stage_of(Log::kTransactions), episode);
-        case Change::kControllerChanges:
+        case Change::kControllerChanges: {
             if (features_.has_zookeeper()) {
                 episode.add(fault::ExpireSession{"controller"});
                 return episode.wait(300_ms);
             }
-            episode.add(draw_stop("controller", draws_), draws_.one_of({outage, 1500_ms}));
+            const sim::Duration length = draws_.one_of({outage, 1500_ms});
+            episode.add(draw_stop("controller", draws_), length);
             return episode.wait(1500_ms);
+        }
         case Change::kTopicIsRecreated:
             episode.add(fault::DeleteTopic{topic.name});
             episode.add_after({.event = "topic_deleted"}, outage, fault::CreateTopic{topic});

@@ -9,22 +9,22 @@
 namespace assize::model::wire {
 namespace {
 
-std::string written(std::int64_t value) {
+std::string varlong_in_hex(std::int64_t value) {
     std::array<std::byte, 10> buffer;
     const auto* end = put_zigzag(buffer.data(), value);
     return to_hex({buffer.data(), end});
 }
 
 TEST(Zigzag, writes_kafkas_bytes) {
-    EXPECT_EQ(written(0), "00");
-    EXPECT_EQ(written(-1), "01");
-    EXPECT_EQ(written(1), "02");
-    EXPECT_EQ(written(63), "7e");
-    EXPECT_EQ(written(-64), "7f");
-    EXPECT_EQ(written(64), "8001");
-    EXPECT_EQ(written(std::numeric_limits<std::int32_t>::max()), "feffffff0f");
-    EXPECT_EQ(written(std::numeric_limits<std::int32_t>::min()), "ffffffff0f");
-    EXPECT_EQ(written(std::numeric_limits<std::int64_t>::min()), "ffffffffffffffffff01");
+    EXPECT_EQ(varlong_in_hex(0), "00");
+    EXPECT_EQ(varlong_in_hex(-1), "01");
+    EXPECT_EQ(varlong_in_hex(1), "02");
+    EXPECT_EQ(varlong_in_hex(63), "7e");
+    EXPECT_EQ(varlong_in_hex(-64), "7f");
+    EXPECT_EQ(varlong_in_hex(64), "8001");
+    EXPECT_EQ(varlong_in_hex(std::numeric_limits<std::int32_t>::max()), "feffffff0f");
+    EXPECT_EQ(varlong_in_hex(std::numeric_limits<std::int32_t>::min()), "ffffffff0f");
+    EXPECT_EQ(varlong_in_hex(std::numeric_limits<std::int64_t>::min()), "ffffffffffffffffff01");
 }
 
 RC_GTEST_PROP(Zigzag, reads_what_it_wrote, (std::int64_t wide, std::int32_t narrow)) {

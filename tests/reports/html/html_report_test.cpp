@@ -16,7 +16,7 @@ namespace {
 
 using nlohmann::json;
 
-json columns(const EventLog& log) {
+json columns_as_json(const EventLog& log) {
     const Describer describer(log);
     return json::parse(event_columns(log, describer));
 }
@@ -29,7 +29,7 @@ std::string data_of(const std::string& html) {
 
 TEST(HtmlReport, columns_hold_each_event_once) {
     const EventLog log = losing_events();
-    const json all = columns(log);
+    const json all = columns_as_json(log);
     EXPECT_EQ(all["first"], 1);
     EXPECT_EQ(all["ids"], nullptr);
     for (const char* column : {"times", "kind", "process"}) {
@@ -42,7 +42,7 @@ TEST(HtmlReport, columns_hold_each_event_once) {
 }
 
 TEST(HtmlReport, fields_are_differences_or_indices_of_texts) {
-    const json all = columns(losing_events());
+    const json all = columns_as_json(losing_events());
     const auto& kinds = all["kinds"];
     const auto kind = std::find(kinds.begin(), kinds.end(), "send_ended") - kinds.begin();
     const json& fields = all["fields"][static_cast<std::size_t>(kind)];
@@ -52,7 +52,7 @@ TEST(HtmlReport, fields_are_differences_or_indices_of_texts) {
 }
 
 TEST(HtmlReport, what_was_before_is_told_by_lines_of_its_own) {
-    const json all = columns(losing_events());
+    const json all = columns_as_json(losing_events());
     EXPECT_EQ(all["lines"]["27"], "ISR {1,2,3} -> {1} of orders-0");
     EXPECT_FALSE(all["lines"].contains("0"));
 }
@@ -69,7 +69,8 @@ TEST(HtmlReport, a_huge_number_is_written_in_full_and_does_not_affect_later_diff
                  .changed = false,
                  .message = message});
     }
-    EXPECT_EQ(columns(log)["messages"][1], json::parse(R"([5, "-9223372036854775808", 2])"));
+    EXPECT_EQ(columns_as_json(log)["messages"][1],
+              json::parse(R"([5, "-9223372036854775808", 2])"));
 }
 
 TEST(HtmlReport, ids_with_gaps_are_kept) {
@@ -83,7 +84,7 @@ TEST(HtmlReport, ids_with_gaps_are_kept) {
                  .changed = false,
                  .message = id});
     }
-    const json all = columns(log);
+    const json all = columns_as_json(log);
     EXPECT_EQ(all["ids"], json({7, 2}));
     EXPECT_EQ(all["messages"], json::parse("[[0, 1], [7, 2]]"));
     EXPECT_EQ(all["process"], json({-1, -1}));
@@ -91,7 +92,7 @@ TEST(HtmlReport, ids_with_gaps_are_kept) {
 }
 
 TEST(HtmlReport, no_events_are_columns_of_nothing) {
-    const json all = columns(EventLog());
+    const json all = columns_as_json(EventLog());
     EXPECT_EQ(all["kind"], json::array());
     EXPECT_EQ(all["subjects"].size(), 5u);
 }

@@ -10,7 +10,7 @@ namespace assize::scenarios {
 namespace {
 
 // Returns "key|value|line" for each property, or the error.
-std::string read(std::string_view text) {
+std::string properties_in(std::string_view text) {
     const auto file = read_properties(text, "own.properties");
     if (!file) return to_string(file.error());
     std::string all;
@@ -21,33 +21,34 @@ std::string read(std::string_view text) {
 }
 
 TEST(JavaProperties, keys_end_at_the_first_equals_sign_colon_or_blank) {
-    EXPECT_EQ(read("a=1\nb: 2\nc 3\n  d \t = = 4 \ne\n"), "a|1|1\nb|2|2\nc|3|3\nd|= 4 |4\ne||5\n");
+    EXPECT_EQ(properties_in("a=1\nb: 2\nc 3\n  d \t = = 4 \ne\n"),
+              "a|1|1\nb|2|2\nc|3|3\nd|= 4 |4\ne||5\n");
 }
 
 TEST(JavaProperties, comments_and_empty_lines_are_left_out) {
-    EXPECT_EQ(read("# one\n\n   ! two\r\na=1 # no comment\r\nb=2\rc=3"),
+    EXPECT_EQ(properties_in("# one\n\n   ! two\r\na=1 # no comment\r\nb=2\rc=3"),
               "a|1 # no comment|4\nb|2|5\nc|3|6\n");
 }
 
 TEST(JavaProperties, a_backslash_at_the_end_continues_a_line_unless_it_is_escaped) {
-    EXPECT_EQ(read("log.dirs=/a,\\\n    /b,\\\n\t/c\nnext=1\\\\\nlast=2\\"),
+    EXPECT_EQ(properties_in("log.dirs=/a,\\\n    /b,\\\n\t/c\nnext=1\\\\\nlast=2\\"),
               "log.dirs|/a,/b,/c|1\nnext|1\\|4\nlast|2|5\n");
 }
 
 TEST(JavaProperties, escapes_stand_for_characters) {
-    EXPECT_EQ(read("a\\=b\\ c=\\t\\n\\z\\\\\n"), "a=b c|\t\nz\\|1\n");
-    EXPECT_EQ(read("a=\\u0041\\u00e9\\u20AC\\ud83d\\ude00"),
+    EXPECT_EQ(properties_in("a\\=b\\ c=\\t\\n\\z\\\\\n"), "a=b c|\t\nz\\|1\n");
+    EXPECT_EQ(properties_in("a=\\u0041\\u00e9\\u20AC\\ud83d\\ude00"),
               "a|A\xC3\xA9\xE2\x82\xAC\xF0\x9F\x98\x80|1\n");
-    EXPECT_EQ(read("a=\xE9"), "a|\xC3\xA9|1\n") << "the file is in ISO 8859-1";
+    EXPECT_EQ(properties_in("a=\xE9"), "a|\xC3\xA9|1\n") << "the file is in ISO 8859-1";
 }
 
 TEST(JavaProperties, of_a_key_that_is_there_twice_the_last_value_counts) {
-    EXPECT_EQ(read("a=1\nb=2\na=3\n"), "b|2|2\na|3|3\n");
+    EXPECT_EQ(properties_in("a=1\nb=2\na=3\n"), "b|2|2\na|3|3\n");
 }
 
 TEST(JavaProperties, errors_name_file_and_line) {
-    EXPECT_EQ(read("a=1\n=2\n"), "own.properties:2: expected key=value, found no key");
-    EXPECT_EQ(read("a=\\u12\n"),
+    EXPECT_EQ(properties_in("a=1\n=2\n"), "own.properties:2: expected key=value, found no key");
+    EXPECT_EQ(properties_in("a=\\u12\n"),
               "own.properties:1: \\u is not followed by four hexadecimal digits");
 }
 

@@ -18,6 +18,10 @@
 
 namespace assize::sim {
 
+inline Bytes filled(std::size_t count, char with) {
+    return Bytes(count, static_cast<std::byte>(with));
+}
+
 // Profiles with only one possible result of a power loss.
 inline DiskProfile nothing_survives() {
     return {.nothing_unsynced_survives = Chance::always(),

@@ -146,8 +146,7 @@ void try_seeds(const Sizes& sizes, const Scenario& scenario,
     const auto* test = testing::UnitTest::GetInstance()->current_test_info();
     for (std::uint64_t seed = first; seed <= last; ++seed) {
         SCOPED_TRACE(std::string("repeat with: ASSIZE_SEED=") + std::to_string(seed) +
-                     " model_controller_kraft_test --gtest_filter=" + test->test_suite_name() +
-                     "." + test->name());
+                     " model_test --gtest_filter=" + test->test_suite_name() + "." + test->name());
         Trial trial(seed, sizes);
         trial.world().sim().trace().subscribe(coverage);
         scenario(trial);

@@ -95,13 +95,13 @@ model::config::Settings settings_for_java(sim::Fiber& fiber, model::config::Scop
 }
 
 std::unique_ptr<ProducerClient> JavaClients::open(sim::Fiber& fiber, const ProducerRecipe& recipe) {
-    return open_in_jvm(fiber, jvm_of(fiber, recipe.bootstrap), recipe,
-                       creation_of(fiber, "producer", recipe));
+    const auto creation = creation_of(fiber, "producer", recipe);
+    return open_in_jvm(fiber, jvm_of(fiber, recipe.bootstrap), recipe, creation);
 }
 
 std::unique_ptr<ConsumerClient> JavaClients::open(sim::Fiber& fiber, const ConsumerRecipe& recipe) {
-    return open_in_jvm(fiber, jvm_of(fiber, recipe.bootstrap), recipe,
-                       creation_of(fiber, "consumer", recipe));
+    const auto creation = creation_of(fiber, "consumer", recipe);
+    return open_in_jvm(fiber, jvm_of(fiber, recipe.bootstrap), recipe, creation);
 }
 
 std::shared_ptr<ClientJvm> JavaClients::jvm_of(sim::Fiber& fiber,

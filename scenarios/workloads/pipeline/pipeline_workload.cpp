@@ -272,10 +272,11 @@ bool PipelineWorker::end_transaction(sim::Fiber& fiber) {
 
 PipelineWorker::Ending PipelineWorker::commit(sim::Fiber& fiber) {
     if (plan_.offsets == PipelineOffsets::kInTransaction) {
-        writer_.add_offsets(fiber, offsets_to_commit(fiber),
-                            plan_.group_metadata
-                                ? consumer_->group_metadata(fiber)
-                                : model::client::GroupMetadata{.group_id = plan_.group});
+        // The group can rebalance while offsets_to_commit() waits, so the order matters.
+        const auto group = plan_.group_metadata
+                               ? consumer_->group_metadata(fiber)
+                               : model::client::GroupMetadata{.group_id = plan_.group};
+        writer_.add_offsets(fiber, offsets_to_commit(fiber), group);
     }
     return writer_.commit(fiber);
 }

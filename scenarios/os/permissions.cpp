@@ -67,7 +67,7 @@ sim::Result<void, std::string> confine_path(const fs::path& path,
         return {};
     if (real.empty()) return sim::Failure("cannot read " + path.string());
     return sim::Failure(
-        fmt::format("{} is not one of the input's own files; to read it, add --allow-files {}",
+        fmt::format("{} is not one of the input's own files; to use it, add --allow-files {}",
                     path.string(), for_shell(real.string())));
 }
 

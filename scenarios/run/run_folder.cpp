@@ -31,7 +31,10 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
                                                       const std::string& name) {
     RunFolder folder(out / name);
     std::error_code error;
-    fs::create_directories(folder.path(), error);
+    // A checkout may contain a link with this name, which would let it choose what is replaced.
+    if (std::error_code ignored; fs::is_symlink(folder.path(), ignored))
+        fs::remove(folder.path(), error);
+    if (!error) fs::create_directories(folder.path(), error);
     if (auto made = outcome(folder.path(), "make", error); !made) {
         if (!is_out_of_space(made.error())) return sim::Failure(std::move(made.error()));
         folder.error_ = made.error();

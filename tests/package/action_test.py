@@ -74,6 +74,17 @@ class Action(unittest.TestCase):
             self.hunt(arguments, 65)
         self.hunt("../release/SHA256SUMS -- ./a.toml")
 
+    def test_a_link_does_not_redirect_the_output(self):
+        out = self.checkout / "out"
+        out.symlink_to(".git")
+        self.install(65)
+        out.unlink()
+        out.mkdir()
+        (out / "latest").symlink_to("run-1")
+        self.install()
+        (out / "hunt").symlink_to("../.git")
+        self.install(65)
+
     def test_the_workflows_pin_other_actions_to_commits(self):
         for workflow in (ROOT / ".github/workflows").iterdir():
             for action in re.findall(r"uses: (\S+)", workflow.read_text()):

@@ -13,6 +13,7 @@
 #include "reports/words/sentences.h"
 #include "scenarios/console/build_info.h"
 #include "scenarios/os/output_file.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/confirm/bug_report.h"
@@ -74,10 +75,11 @@ void add_tools(Document& page, const Confirmation& all) {
     for (const std::string& change : all.adaptation.changes)
         page.paragraph(fmt::format("The plan was changed for real processes: {}.", change));
     page.paragraph("Run these commands in the folder of this report.");
-    const std::string options = fmt::format(
-        "--seed {} --on {} --clients {}{}",
-        seed_text(all.example() ? all.example()->seed : all.adaptation.plan.seed),
-        for_shell(all.on), for_shell(all.clients), all.clock == Clock::kReal ? " --real-time" : "");
+    const std::string options =
+        fmt::format("--seed {} --on {} --clients {}{}",
+                    seed_text(all.example() ? all.example()->seed : all.adaptation.plan.seed),
+                    for_shell(all.on), for_shell(all.clients) + given_permission_options(),
+                    all.clock == Clock::kReal ? " --real-time" : "");
     page.code("The attempt", fmt::format("assize run {} {}", kPlanFile, options));
     if (all.adaptation.control)
         page.code("The control run", fmt::format("assize run {} {}", kControlPlanFile, options));

@@ -340,12 +340,14 @@ sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
             return sim::Failure(in_file("expected a property and a signature that are not paths"));
         const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
         if (fs::exists(here, ignored)) kind.plan_file = here.string();
-        // With "..", a missing file could appear when the merge creates its folders.
-        kind.plan_file = fs::exists(kind.plan_file, ignored)
-                             ? kind.plan_file
-                             : fs::path(kind.plan_file).lexically_normal().string();
-        if (fs::exists(kind.plan_file, ignored) && !has_own_corpus_entry(kind))
+        if (kind.plan_file.empty()) continue;
+        if (!fs::exists(kind.plan_file, ignored)) {
+            // Forget the path, because it could lead anywhere once the merge has made its folders.
+            part.errors.push_back(fmt::format("cannot copy {}: it does not exist", kind.plan_file));
+            kind.plan_file.clear();
+        } else if (!has_own_corpus_entry(kind)) {
             TRY(confine_path(kind.plan_file, {file.parent_path()}).map_error(in_file));
+        }
     }
     return part;
 }

@@ -178,6 +178,10 @@ ExitCode run_shrink(const ShrinkCommandOptions& options, const CommonOptions& co
     const auto failing = find_failing_plan(options.path, options.property, options.limits);
     if (!failing) return print_error(failing.error());
     const std::string out = options.out.empty() ? default_output(*failing) : options.out;
+    if (options.out.empty()) {
+        const auto allowed = confine_path(out, {std::filesystem::path(out).parent_path()});
+        if (!allowed) return print_error(ExitCode::kBadInput, allowed.error());
+    }
     if (const auto file = OutputFile::create(out); !file && !is_out_of_space(file.error())) {
         return print_error(ExitCode::kCannotWrite, file.error());
     }

@@ -17,6 +17,7 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/progress.h"
+#include "scenarios/os/permissions.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/tools/inspect/examined_run.h"
 #include "scenarios/tools/inspect/explanation.h"
@@ -181,7 +182,7 @@ reports::Document why_document(const WhyReport& report, const reports::Story& st
         document.code("Related events", fmt::format("assize log {} --about {} --changed", run,
                                                     for_shell(slice.about)));
     }
-    document.code("Compare with a run that passes", "assize diff " + run);
+    document.code("Compare with a run that passes", "assize diff " + run + permission_options());
     return document;
 }
 

@@ -101,7 +101,7 @@ std::vector<std::filesystem::path> places_of_stores(const ServeOptions& options)
         if (!file.empty()) places.push_back(std::filesystem::path(file).parent_path());
     }
     for (std::string setting : options.settings) {
-        std::erase(setting, '"');
+        std::erase_if(setting, [](char each) { return each == '"' || each == '\''; });
         const std::size_t value = setting.find('=') + 1;
         if (setting.substr(0, value).ends_with("store.location=") && value < setting.size())
             places.emplace_back(setting.substr(value));

@@ -188,6 +188,23 @@ class Folders(HostileFolder):
                               ({"signature": "../../../a"}, "not paths")):
             self.write("in/hunt.json", json.dumps(shard | {"kinds": [kind | change]}))
             self.assert_refused("merge in --out out/merged", f"hunt.json: .*{error}")
+        (self.folder / "in/later").symlink_to("../out/merged/corpus/../../../secret")
+        self.write("in/hunt.json", json.dumps(shard | {"kinds": [kind | {"plan": "in/later"}]}))
+        self.assize("merge in --out out/merged", 1)
+        self.assertFalse((self.folder / "out/merged/corpus/a/a.toml").exists())
+
+    def test_a_link_does_not_choose_the_folder_that_a_run_replaces(self):
+        self.write("other/nodes/file", SECRET)
+        (self.folder / "in/s-1").symlink_to("../other")
+        self.assize("run in/s.toml --out in")
+        self.assertEqual(self.read("other/nodes/file"), SECRET)
+
+    def test_a_link_does_not_send_a_shrunk_plan_to_a_device(self):
+        self.write("in/s.toml", SCENARIO + 'config = { "enable.idempotence" = false }\n[[fault]]\n'
+                   'at = "0s"\nmessage = { api = "Produce", side = "response", fate = "drop" }\n')
+        self.plan()
+        (self.folder / "out/latest/shrunk.toml").symlink_to("/dev/null")
+        self.assert_refused("shrink out/latest --strict --seconds 1", "shrunk.toml .*--allow-files")
 
 
 class Audit(HostileFolder):

@@ -17,9 +17,4 @@ function(assize_precompile target)
               ${ARGN})
   list(TRANSFORM headers REPLACE ".+" "<\\0>")
   target_precompile_headers(${target} PRIVATE ${headers})
-
-  # The compiled header has the paths of this clone. So ccache does not store it, and compares this
-  # file in its place. It still compares the text of each header, like all other includes.
-  set(header "${CMAKE_CURRENT_BINARY_DIR}/CMakeFiles/${target}.dir/cmake_pch.hxx")
-  file(CONFIGURE OUTPUT "${header}.pch.sum" CONTENT "${headers}\n")
 endfunction()

@@ -32,6 +32,7 @@ TRAINING = {
 # Optimised code is about this many times faster.
 SPEEDUP = 8
 # A source is hot if optimising it saves this share of the training's time for each kB of its text.
+# We add one kB, because even a small source instantiates templates.
 MIN_SAVING_PER_KB = 0.0002
 
 
@@ -94,7 +95,7 @@ def main():
         for source, share in savings(samples_by_source(arguments), hot).items():
             saved[source] += weight * share
     chosen = sorted(include_path(source) for source, share in saved.items()
-                    if share >= MIN_SAVING_PER_KB * os.path.getsize(source) / 1000)
+                    if share >= MIN_SAVING_PER_KB * (os.path.getsize(source) / 1000 + 1))
     LIST.write_text("\n".join(["# Written by cmake/hot_sources.py.", *chosen, ""]))
     print(f"{len(chosen)} sources are hot, and {len(set(chosen) - hot)} of them are new")
 

@@ -12,4 +12,7 @@ assize_library(
   nlohmann_json::nlohmann_json)
 assize_events(assize_sim events.tsv)
 target_include_directories(assize_sim SYSTEM PRIVATE "${utfcpp_INCLUDE_DIR}")
+
+# The kernel is small and runs for every event, so it is worth more optimisation than -Os.
+target_compile_options(assize_sim PRIVATE $<$<CONFIG:Release>:-O3>)
 assize_unit(assize_sim kernel HOT .)

@@ -10,6 +10,9 @@ on:
 permissions:
   contents: read
 
+env:
+  ASSIZE_WERROR: "ON"
+
 jobs:
   ubuntu:
     strategy:
@@ -41,7 +44,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        level: [all, peers]
+        level: [--all, --peers -L peers]
         part: [1, 2, 3, 4]
     runs-on: ubuntu-24.04
     container:
@@ -52,7 +55,7 @@ jobs:
       - run: apt-get update && apt-get install --yes ca-certificates git
       - uses: actions/checkout@11bd71901bbe5b1630ceea73d27597364c9af683 # v4.2.2
       - run: git config --global --add safe.directory "$PWD"
-      - run: ./assize test --${{ matrix.level }} --part ${{ matrix.part }}/4
+      - run: ./assize test ${{ matrix.level }} --part ${{ matrix.part }}/4
 
   sanitizers:
     runs-on: ubuntu-latest

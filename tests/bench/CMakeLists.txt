@@ -1,11 +1,14 @@
 # A program for `assize bench`, so that `assize` itself does not link the benchmark library.
 assize_executable(assize-bench)
 assize_unit(assize-bench benchmarks HOT .)
+target_compile_options(assize-bench PRIVATE $<$<CONFIG:Release>:-O3>) # As the kernel.
 target_link_libraries(assize-bench PRIVATE assize_cluster_world assize_legal_history
                                            assize_legal_run benchmark::benchmark rdkafka::rdkafka)
 install(TARGETS assize-bench DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")
 
-assize_script_test(museum SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(museum SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "Benchmark.*"
+                        "Museum.test_a_plan_*")
 
 # These only start other programs, so they are scripts.
 foreach(name fixture hunt scale virtual)

@@ -8,7 +8,9 @@ assize_test_library(assize_legal_history HOT jepsen/history/legal_history.cpp)
 assize_test(
   checkers_test
   LABEL checkers
-  DEPENDS assize_legal_history assize_legal_run)
+  DEPENDS assize_legal_history assize_legal_run
+  SLOW "LongRuns.*"
+       "OneAmongMany.*")
 assize_unit(checkers_test invariants invariants jepsen)
 assize_unit(checkers_test properties properties)
 assize_unit(checkers_test causes .)

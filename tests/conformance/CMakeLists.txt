@@ -5,7 +5,9 @@ target_link_libraries(conformance PRIVATE assize_conformance)
 
 add_subdirectory(real)
 
-assize_test(conformance_test LABEL conformance DEPENDS assize_all_messages assize_conformance)
+assize_test(conformance_test LABEL conformance DEPENDS assize_all_messages assize_conformance
+            SLOW "*/transactions_epoch_exhausted"
+                 "ConformanceScripts.that_are_damaged_*")
 assize_files(cases _test.cpp .)
 assize_unit(conformance_test cases ${cases})
 

@@ -8,7 +8,8 @@ target_link_libraries(determinism_probe PRIVATE assize_small_world)
 set(tree "${CMAKE_CURRENT_BINARY_DIR}/gcc")
 assize_command_test(
   gcc_configures determinism_slow "${CMAKE_COMMAND}" -S "${PROJECT_SOURCE_DIR}" --preset gcc -B
-  "${tree}" -D CMAKE_BUILD_TYPE=Debug -D "CMAKE_CXX_FLAGS_DEBUG=-Og -funsigned-char")
+  "${tree}" -D ASSIZE_WERROR=ON -D CMAKE_BUILD_TYPE=Debug
+  -D "CMAKE_CXX_FLAGS_DEBUG=-Og -funsigned-char")
 assize_command_test(gcc_builds determinism_slow "${CMAKE_COMMAND}" --build "${tree}" --parallel 2
                     --target assize determinism_probe)
 assize_script_test(determinism SCRIPT determinism_test.py LABEL determinism_slow ARGUMENTS

@@ -31,6 +31,8 @@ assize_test(
   LABEL model
   DEPENDS assize::checkers assize_all_messages lz4::lz4 Snappy::snappy
   SLOW "ControllerQuorumTest.*_after_any_crashes"
+       "RaftEventSimulationTest.a_new_leader_*_cut_off"
+       "RaftEventSimulationTest.a_new_leader_*_in_order"
        "RaftEventSimulationTest.progress_*"
        "RaftEventSimulationTest.random_*")
 assize_unit(model_test cluster cluster client)

@@ -1,2 +1,3 @@
 # Tests the script with a stand-in program. Mutants are scored by hand: README.md.
-assize_script_test(mutant_score SCRIPT score_test.py LABEL house ARGUMENTS "${CMAKE_CXX_COMPILER}")
+assize_script_test(mutant_score SCRIPT score_test.py LABEL house_slow
+                   ARGUMENTS "${CMAKE_CXX_COMPILER}")

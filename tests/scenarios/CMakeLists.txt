@@ -21,17 +21,25 @@ assize_test(
   SLOW "*/BugBesideCaveat.*"
        "*/Grid.*/cut_*"
        "*/Grid.*/disk_*"
+       "*/Grid.*/p*"
+       "*/Grid.*/s*"
        "*/Grid.*_zookeeper"
+       "*/KeptPlan.*/caveats_*"
        "*/Library.*/epoch_exhaustion"
        "*/Library.*/pipeline_without_*"
        "*/Library.*/throughput_100k"
+       "*/Library.*/zk_topic_id_dropped"
        "*/LibraryStory.*"
        "*/MovedViolation.*"
        "*/WithZooKeeper.*"
        "*/WithoutNodes.*"
        "*Sweep.*"
+       "AwaitedEvents.are_all_emitted_*"
+       "BugOfTheAuthorizer.is_shrunk_*"
        "Each/*Bug*.is_found_by_*"
-       "JsonSchema.knows_all_keys_*")
+       "ForkedRun.with_other_faults_*"
+       "JsonSchema.knows_all_keys_*"
+       "LimitGuardDeathTest.ends_a_loop_that_never_waits")
 add_dependencies(scenarios_test supervisor_guest)
 assize_test_library(assize_cluster_world HOT ../bench/cluster_world.cpp)
 assize_unit(scenarios_test tools audit cli confirm real serve supervisor)
@@ -39,11 +47,17 @@ assize_unit(scenarios_test plans app_hunt format hunt)
 assize_unit(scenarios_test runs . ../bench/cluster_world_test.cpp)
 
 set(program $<TARGET_FILE:assize>)
-assize_script_test(operations SCRIPT advice/operations_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(operations SCRIPT advice/operations_test.py LABEL cli ARGUMENTS ${program}
+                   SLOW "*.test_a_skipped_poison_*"
+                        "*.test_a_slow_consumer_*"
+                        "*.test_the_other_fixes_*")
 assize_script_test(ordinary_use SCRIPT ordinary/ordinary_use_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(outages SCRIPT advice/outages_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(real_cluster SCRIPT real/real_cluster_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(same_result SCRIPT ordinary/same_result_test.py LABEL cli
-                   ARGUMENTS ${program} $<TARGET_FILE:scenario_in_gtest>)
+                   ARGUMENTS ${program} $<TARGET_FILE:scenario_in_gtest>
+                   SLOW "*.test_pytest"
+                        "*.test_serve_*"
+                        "*.test_sweep")
 add_subdirectory(audit)
 add_subdirectory(cli)

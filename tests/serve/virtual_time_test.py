@@ -2,8 +2,10 @@
 """`assize serve --virtual-time` and `assize hunt --virtual-time`, with Debian's packages."""
 
 import json
+import platform
 import shlex
 import socket
+import sys
 import unittest
 
 from serving import DEBIAN_PYTHON, EXAMPLES, assize, go_program, property_of
@@ -121,4 +123,7 @@ signal.alarm(5)
 
 
 if __name__ == "__main__":
+    if platform.machine() != "x86_64":
+        print("skipped: the supervisor needs x86-64")
+        sys.exit(77)
     unittest.main()

@@ -3,7 +3,11 @@ assize_test_headers(assize::sim rapidcheck/gtest.h sim/disk/disk.h sim/network/n
 
 assize_test_library(assize_small_world ../determinism/small_world.cpp)
 
-assize_test(sim_test LABEL kernel DEPENDS assize_small_world SLOW "KillStorm.killed_processes_*")
+assize_test(sim_test LABEL kernel DEPENDS assize_small_world
+            SLOW "KillStorm.killed_processes_*"
+                 "Survival.of_everything_*"
+                 "Survival.of_pages_*"
+                 "Worlds.the_same_seed_*")
 assize_unit(sim_test disk disk)
 assize_unit(sim_test kernel .)
 

@@ -89,8 +89,8 @@ def twins(found: list[Name]) -> Iterator[tuple[Name, Name]]:
     """
     first_of: dict[tuple[str, ...], Name] = {}
     for name in found:
-        if not name.space and name.word.startswith("main("):  # Each program has its own.
-            continue
+        if not name.space and name.word.startswith(("main(", "LLVMFuzzer")):
+            continue  # Each program has its own.
         folder = name.path.partition("/")[0]
         if folder == "tests":  # The compiler reports a clash between the folders of a unit.
             folder = name.path.rpartition("/")[0]

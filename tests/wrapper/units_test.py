@@ -86,7 +86,9 @@ class Units(unittest.TestCase):
         self.tree = self.folder / "second"
         self.shell("./assize", 11)
         self.assertIn("direct_cache_hit\t2\n", self.shell("ccache --print-stats"))
-        self.shell("sed -i s/10/20/ code/base.h")
+        # An edit during a build: the next unit still gets the old precompiled header.
+        self.shell("sed -i s/10/20/ code/base.h && sleep 1 && cd build/release &&"
+                   "(ninja -t commands assize | grep 'hot.cpp$' | sh; true)")
         self.shell("./assize", 21)
 
 

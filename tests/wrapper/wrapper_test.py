@@ -337,9 +337,9 @@ class Jobs(Tree):
             self.jobs()
             self.assertEqual(len(self.called), calls, gib)
 
-    def test_the_tests_have_the_same_limit_unless_the_user_chooses_one(self):
+    def test_the_tests_get_half_as_many_jobs_again_unless_the_user_chooses_one(self):
         self.give(cores=8, gib=8)
-        for variables, jobs in ([], "3\n"), (["CTEST_PARALLEL_LEVEL=7"], "7\n"):
+        for variables, jobs in ([], "4\n"), (["CTEST_PARALLEL_LEVEL=7"], "7\n"):
             self.run_it("test", prefix=["env", *variables])
             self.assertEqual((self.tree / "test_jobs").read_text(), jobs)
 

@@ -3,8 +3,8 @@ assize_test_program(conformance_real .)
 target_link_libraries(conformance_real PRIVATE assize_conformance assize::scenarios CLI11::CLI11)
 
 set(programs $<TARGET_FILE:assize> $<TARGET_FILE:conformance_real> $<TARGET_FILE:conformance>)
-assize_script_test(conformance_random SCRIPT conformance_real_test.py LABEL conformance ARGUMENTS
-                   ${programs} WithServe)
+assize_script_test(conformance_random SCRIPT conformance_real_test.py LABEL conformance_slow
+                   ARGUMENTS ${programs} WithServe)
 assize_script_test(peers_conformance SCRIPT conformance_real_test.py LABEL peers ARGUMENTS
                    ${programs} WithKafka)
 set_tests_properties(conformance_random peers_conformance

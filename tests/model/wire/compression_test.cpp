@@ -119,10 +119,10 @@ TEST(Compression, packs_to_the_same_bytes_on_every_system) {
         }
         return sum;
     };
-    EXPECT_EQ(checksum(Compression::kGzip), 1U);
-    EXPECT_EQ(checksum(Compression::kSnappy), 2U);
-    EXPECT_EQ(checksum(Compression::kLz4), 3U);
-    EXPECT_EQ(checksum(Compression::kZstd), 4U);
+    EXPECT_EQ(checksum(Compression::kGzip), 2178484760U);
+    EXPECT_EQ(checksum(Compression::kSnappy), 633130750U);
+    EXPECT_EQ(checksum(Compression::kLz4), 3040053555U);
+    EXPECT_EQ(checksum(Compression::kZstd), 110235229U);
 }
 
 TEST(Compression, refuses_a_bomb_at_its_limit_and_no_earlier) {

@@ -24,7 +24,7 @@ std::string content_of(const std::filesystem::path& path) {
 }
 
 // With ASSIZE_REWRITE=1, writes it instead: look at the picture before you commit that.
-void expect_golden(const std::string& name, const std::string& content) {
+void expect_golden_picture(const std::string& name, const std::string& content) {
     const std::filesystem::path path =
         std::filesystem::path(source_path("tests/reports/drawing/golden")) / name;
     if (std::getenv("ASSIZE_REWRITE") != nullptr) {
@@ -39,11 +39,11 @@ Picture sample() {
 }
 
 TEST(Svg, of_the_sample_is_the_one_that_was_looked_at) {
-    expect_golden("sample.svg", to_svg(sample()));
+    expect_golden_picture("sample.svg", to_svg(sample()));
 }
 
 TEST(Dot, of_the_sample_is_the_one_that_was_looked_at) {
-    expect_golden("sample.dot", to_dot(sample()));
+    expect_golden_picture("sample.dot", to_dot(sample()));
 }
 
 TEST(Svg, says_everything_of_a_shape) {

@@ -1,8 +1,15 @@
 assize_script_test(caveats SCRIPT caveats_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
-                   SLOW "Catalogue.test_each_caveat_is_the_only_*"
-                        "Catalogue.test_each_open_plan_*")
+                   SLOW "*.test_a_bug_of_kafka_is_shrunk_*"
+                        "Catalogue.test_each_caveat_is_the_only_*"
+                        "Catalogue.test_each_open_plan_*"
+                        "Hunts.test_a_denied_*")
 assize_script_test(cli SCRIPT cli_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
-assize_script_test(confirm SCRIPT confirm_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
+assize_script_test(confirm SCRIPT confirm_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
+                   SLOW "*.test_a_broker_*"
+                        "*.test_a_control_run_*"
+                        "*.test_a_note_*"
+                        "*.test_an_attempt_*"
+                        "Fidelity.*")
 assize_script_test(delays SCRIPT delays_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(documentation SCRIPT documentation_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)
@@ -20,7 +27,10 @@ assize_script_test(log_in SCRIPT log_in_test.py LABEL cli ARGUMENTS $<TARGET_FIL
 assize_script_test(limits SCRIPT limits_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(output SCRIPT output_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(readme_run SCRIPT readme_run_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
-                   SLOW "*.test_the_tutorial_*")
+                   SLOW "*.test_the_examples_*"
+                        "*.test_the_pictures_*"
+                        "*.test_the_planted_bug_*"
+                        "*.test_the_tutorial_*")
 assize_script_test(run_command SCRIPT run_command_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 assize_script_test(run_on SCRIPT run_on_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>)
 if(TARGET assize-run)

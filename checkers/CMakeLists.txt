@@ -13,5 +13,6 @@ assize_library(
 assize_precompile(assize_checkers checkers/caveats/catalogue.h checkers/caveats/matching/losses.h
                   checkers/caveats/matching/stalls.h checkers/core/witness.h model/facts.h)
 
-assize_unit(assize_checkers outside NOT_FOR_RUN app jepsen share)
+assize_unit(assize_checkers histories HOT NOT_FOR_RUN jepsen) # The profile has no long history.
+assize_unit(assize_checkers outside NOT_FOR_RUN app share)
 assize_unit(assize_checkers checks .)

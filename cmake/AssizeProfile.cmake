@@ -2,7 +2,7 @@
 # `coverage` (tests/coverage).
 
 # The preset `package` optimises these libraries with a profile and at link time. The commands and
-# the gateway of `serve` are compiled as in the preset `release`, because no hunt executes them.
+# the gateway of `serve` are compiled as in the preset `gcc`, because no hunt executes them.
 set(ASSIZE_PROFILED_TARGETS "")
 if(ASSIZE_PROFILE)
   set(ASSIZE_PROFILED_TARGETS assize_sim assize_model assize_checkers assize_reports

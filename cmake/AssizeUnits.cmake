@@ -12,6 +12,12 @@ endfunction()
 
 # cmake/hot_sources.py writes this list from a profile.
 assize_read_paths(ASSIZE_HOT_SOURCES "${PROJECT_SOURCE_DIR}/cmake/hot_sources.txt")
+foreach(path IN LISTS ASSIZE_HOT_SOURCES)
+  # A source that was moved must not silently become slow. The messages are generated later.
+  if(NOT EXISTS "${PROJECT_SOURCE_DIR}/${path}" AND NOT path MATCHES "^model/wire/")
+    message(FATAL_ERROR "cmake/hot_sources.txt names ${path}, which does not exist")
+  endif()
+endforeach()
 
 # ./assize writes this list from `git status`.
 file(APPEND "${PROJECT_BINARY_DIR}/edited_sources.txt" "")

@@ -3,7 +3,7 @@
 
     tests/select_tests.py targets BUILD [ARGUMENTS...]    prints the targets that the tests need
     tests/select_tests.py run BUILD [ARGUMENTS...]        runs the tests
-    tests/select_tests.py record BUILD                    copies ctest's times to durations.txt
+    tests/select_tests.py record BUILD                    copies ctest's times to durations.dat
 
 The ARGUMENTS are --all, --peers, --part K/N, and those of ctest (tests/README.md).
 """
@@ -17,7 +17,7 @@ import sys
 from pathlib import Path
 
 USAGE = 64  # As in scenarios/run/exit_code.h.
-DURATIONS = Path(__file__).with_name("durations.txt")
+DURATIONS = Path(__file__).with_name("durations.dat")
 COSTS = "Testing/Temporary/CTestCostData.txt"  # ctest starts the longest of these tests first.
 # The seconds from which a test is listed in DURATIONS, and those that we assume for other tests.
 LISTED_SECONDS, OTHER_SECONDS = 4, 0.5

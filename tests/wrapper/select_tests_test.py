@@ -22,7 +22,7 @@ class Selection(unittest.TestCase):
         self.build = Path(self.enterContext(tempfile.TemporaryDirectory()))
         (self.build / "tests").mkdir()
         self.script = shutil.copy(ROOT / "tests/select_tests.py", self.build)
-        (self.build / "durations.txt").write_text("# Seconds.\nb 50\nbuilds 100\nd 40\n")
+        (self.build / "durations.dat").write_text("# Seconds.\nb 50\nbuilds 100\nd 40\n")
         (self.build / "tests/labels.txt").write_text("model model_slow cli cli_slow peers")
         (self.build / "CTestTestfile.cmake").write_text("".join(
             f"add_test({name} true)\nset_tests_properties({name} PROPERTIES LABELS {properties})\n"
@@ -62,7 +62,7 @@ class Selection(unittest.TestCase):
     def test_recording_replaces_only_the_times_of_the_tests_that_ran(self):
         self.passed("--all", "-R", "^b$")
         self.call("record")
-        self.assertEqual((self.build / "durations.txt").read_text(),
+        self.assertEqual((self.build / "durations.dat").read_text(),
                          "# Seconds.\nbuilds 100\nd 40\n")
 
 

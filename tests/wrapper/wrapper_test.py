@@ -97,7 +97,7 @@ class Tree(unittest.TestCase):
                                            "# Tests\nclang\n\n# Packages\npatchelf\n\n"
                                            "# Long checks\ngcovr\n\n# Peers\nmaven\n")
         (tree / "tests").mkdir()
-        for name in "select_tests.py", "durations.txt":
+        for name in "select_tests.py", "durations.dat":
             shutil.copy(ROOT / "tests" / name, tree / "tests")
         (tree / "CMakePresets.json").touch()
         # The copy reads /proc and /sys below `machine`, where tests create the files.

@@ -2,48 +2,26 @@
 
 #include <gtest/gtest.h>
 
-#include <cstdlib>
-#include <filesystem>
-#include <fstream>
-#include <sstream>
 #include <string>
 
 #include "reports/drawing/dot.h"
 #include "reports/drawing/layout.h"
 #include "tests/reports/drawing/sample_timeline.h"
-#include "tests/source_path.h"
+#include "tests/reports/golden.h"
 
 namespace assize::reports {
 namespace {
-
-std::string content_of(const std::filesystem::path& path) {
-    std::ifstream file(path, std::ios::binary);
-    std::ostringstream content;
-    content << file.rdbuf();
-    return content.str();
-}
-
-// With ASSIZE_REWRITE=1, writes it instead: look at the picture before you commit that.
-void expect_golden_picture(const std::string& name, const std::string& content) {
-    const std::filesystem::path path =
-        std::filesystem::path(source_path("tests/reports/drawing/golden")) / name;
-    if (std::getenv("ASSIZE_REWRITE") != nullptr) {
-        std::filesystem::create_directories(source_path("tests/reports/drawing/golden"));
-        std::ofstream(path, std::ios::binary) << content;
-    }
-    EXPECT_EQ(content, content_of(path)) << path << " differs: ASSIZE_REWRITE=1 writes it anew";
-}
 
 Picture sample() {
     return lay_out(sample_timeline());
 }
 
 TEST(Svg, of_the_sample_is_the_one_that_was_looked_at) {
-    expect_golden_picture("sample.svg", to_svg(sample()));
+    expect_golden("drawing/golden/sample.svg", to_svg(sample()));
 }
 
 TEST(Dot, of_the_sample_is_the_one_that_was_looked_at) {
-    expect_golden_picture("sample.dot", to_dot(sample()));
+    expect_golden("drawing/golden/sample.dot", to_dot(sample()));
 }
 
 TEST(Svg, says_everything_of_a_shape) {

@@ -6,9 +6,9 @@
 #include "reports/drawing/svg.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
+#include "tests/reports/golden.h"
 #include "tests/reports/sample_group.h"
 #include "tests/reports/sample_run.h"
-#include "tests/reports/timeline/golden.h"
 
 namespace assize::reports {
 
@@ -36,8 +36,8 @@ std::vector<std::string> periods_of_lane(const Timeline& timeline, std::string_v
 
 TEST(GroupTimeline, shows_the_cause_of_a_repeated_record) {
     const Timeline timeline = repeating_timeline();
-    expect_golden("repeating.txt", to_text(timeline, {.legend = true}));
-    expect_golden("repeating.svg", to_svg(lay_out(timeline)));
+    expect_golden("timeline/golden/repeating.txt", to_text(timeline, {.legend = true}));
+    expect_golden("timeline/golden/repeating.svg", to_svg(lay_out(timeline)));
 }
 
 TEST(GroupTimeline, a_group_has_a_lane_with_its_generations_and_rebalances) {

@@ -9,9 +9,9 @@
 #include "reports/timeline/canvas.h"
 #include "reports/timeline/make_timeline.h"
 #include "tests/reports/drawing/sample_timeline.h"
+#include "tests/reports/golden.h"
 #include "tests/reports/sample_events.h"
 #include "tests/reports/sample_run.h"
-#include "tests/reports/timeline/golden.h"
 
 namespace assize::reports {
 
@@ -33,27 +33,27 @@ std::vector<std::string> lines_of(const std::string& text) {
 }
 
 TEST(TimelineText, of_a_lost_record_tells_how_it_was_lost) {
-    expect_golden("losing.txt", to_text(losing_in_text(), {.legend = true}));
+    expect_golden("timeline/golden/losing.txt", to_text(losing_in_text(), {.legend = true}));
 }
 
 TEST(TimelineText, in_ascii_tells_the_same_story_as_in_unicode) {
     const std::string text = to_text(losing_in_text(), {.ascii = true, .legend = true});
-    expect_golden("losing_ascii.txt", text);
+    expect_golden("timeline/golden/losing_ascii.txt", text);
     EXPECT_TRUE(
         std::ranges::all_of(text, [](char c) { return c == '\n' || (c >= ' ' && c < 127); }));
 }
 
 TEST(TimelineText, in_little_room_abbreviates) {
-    expect_golden("losing_narrow.txt", to_text(losing_in_text(), {.width = 60}));
+    expect_golden("timeline/golden/losing_narrow.txt", to_text(losing_in_text(), {.width = 60}));
 }
 
 TEST(TimelineText, of_a_run_that_held_tells_of_its_faults) {
-    expect_golden("held.txt",
+    expect_golden("timeline/golden/held.txt",
                   to_text(make_timelines(losing_events(), quiet_run().verdict).front()));
 }
 
 TEST(TimelineText, shows_what_became_of_each_kind_of_message) {
-    expect_golden("messages.txt", to_text(sample_timeline()));
+    expect_golden("timeline/golden/messages.txt", to_text(sample_timeline()));
 }
 
 TEST(TimelineText, of_a_page_says_which_it_is) {
@@ -77,8 +77,8 @@ TEST(TimelineText, keeps_to_its_width) {
 }
 
 TEST(TimelineText, mermaid_shows_the_same_events_as_text) {
-    expect_golden("losing.mmd", to_mermaid(losing_in_text()));
-    expect_golden("messages.mmd", to_mermaid(sample_timeline()));
+    expect_golden("timeline/golden/losing.mmd", to_mermaid(losing_in_text()));
+    expect_golden("timeline/golden/messages.mmd", to_mermaid(sample_timeline()));
 }
 
 }  // namespace

@@ -8,9 +8,9 @@
 #include "reports/drawing/svg.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
+#include "tests/reports/golden.h"
 #include "tests/reports/sample_run.h"
 #include "tests/reports/sample_transaction.h"
-#include "tests/reports/timeline/golden.h"
 
 namespace assize::reports {
 
@@ -28,8 +28,8 @@ std::vector<std::string> heads_of(const Timeline& timeline) {
 
 TEST(TransactionTimeline, shows_how_a_late_request_tears_a_transaction) {
     const Timeline timeline = torn_timeline();
-    expect_golden("torn.txt", to_text(timeline, {.legend = true}));
-    expect_golden("torn.svg", to_svg(lay_out(timeline)));
+    expect_golden("timeline/golden/torn.txt", to_text(timeline, {.legend = true}));
+    expect_golden("timeline/golden/torn.svg", to_svg(lay_out(timeline)));
 }
 
 TEST(TransactionTimeline, has_a_lane_for_the_coordinator_and_for_each_partition) {

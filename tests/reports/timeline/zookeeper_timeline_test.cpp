@@ -5,8 +5,8 @@
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
 #include "reports/words/describe.h"
+#include "tests/reports/golden.h"
 #include "tests/reports/teller.h"
-#include "tests/reports/timeline/golden.h"
 
 namespace assize::reports {
 namespace {
@@ -57,7 +57,7 @@ protected:
 
 TEST_F(ZombieController, the_timeline_shows_the_ensemble_the_watch_and_both_controllers) {
     const Timeline timeline = make_timelines(log, checkers::Verdict()).front();
-    expect_golden("zombie_controller.txt", to_text(timeline, {}));
+    expect_golden("timeline/golden/zombie_controller.txt", to_text(timeline, {}));
 }
 
 TEST_F(ZombieController, sessions_are_named_by_their_process_and_zxids_are_hexadecimal) {

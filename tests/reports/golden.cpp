@@ -1,4 +1,4 @@
-#include "tests/reports/timeline/golden.h"
+#include "tests/reports/golden.h"
 
 #include <gtest/gtest.h>
 
@@ -12,10 +12,9 @@
 namespace assize::reports {
 
 void expect_golden(std::string_view name, std::string_view text) {
-    const std::filesystem::path path =
-        std::filesystem::path(source_path("tests/reports/timeline/golden")) / name;
+    const std::filesystem::path path = std::filesystem::path(source_path("tests/reports")) / name;
     if (std::getenv("ASSIZE_REWRITE") != nullptr) {
-        std::filesystem::create_directories(source_path("tests/reports/timeline/golden"));
+        std::filesystem::create_directories(path.parent_path());
         std::ofstream(path, std::ios::binary) << text;
     }
     std::ifstream file(path, std::ios::binary);

@@ -12,12 +12,17 @@ endfunction()
 
 # cmake/hot_sources.py writes this list from a profile.
 assize_read_paths(ASSIZE_HOT_SOURCES "${PROJECT_SOURCE_DIR}/cmake/hot_sources.txt")
-foreach(path IN LISTS ASSIZE_HOT_SOURCES)
-  # A source that was moved must not silently become slow. The messages are generated later.
-  if(NOT EXISTS "${PROJECT_SOURCE_DIR}/${path}" AND NOT path MATCHES "^model/wire/")
-    message(FATAL_ERROR "cmake/hot_sources.txt names ${path}, which does not exist")
-  endif()
-endforeach()
+
+# A source that was moved must not silently become slow. This check runs when all units are known.
+function(assize_check_hot_sources)
+  get_property(sources GLOBAL PROPERTY ASSIZE_TAKEN_SOURCES)
+  assize_include_paths(paths "${sources}")
+  list(REMOVE_ITEM ASSIZE_HOT_SOURCES ${paths})
+  foreach(path IN LISTS ASSIZE_HOT_SOURCES)
+    message(SEND_ERROR "${path} is in no unit. Correct or delete it in cmake/hot_sources.txt.")
+  endforeach()
+endfunction()
+cmake_language(DEFER CALL assize_check_hot_sources)
 
 # ./assize writes this list from `git status`.
 file(APPEND "${PROJECT_BINARY_DIR}/edited_sources.txt" "")

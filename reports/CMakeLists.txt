@@ -16,4 +16,5 @@ assize_library(
 include(html/page.cmake)
 
 target_precompile_headers(assize_reports REUSE_FROM assize_checkers)
+assize_unit(assize_reports live NOT_FOR_RUN live)
 assize_unit(assize_reports reports . "${page_source}")

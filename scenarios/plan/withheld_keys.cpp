@@ -21,7 +21,7 @@ constexpr std::string_view kWithheldKeys =
 /// accepts only classes that come with Kafka.
 constexpr std::string_view kKeysWithKnownClasses = "authorizer.class.name replica.selector.class";
 /// The other keys of nodes and clients whose texts are passed to a JVM. The classes in
-/// partition.assignment.strategy are also limited to those of Kafka.
+/// partition.assignment.strategy must also belong to Kafka.
 constexpr std::string_view kKeysWithHarmlessTexts =
     "acks auto.offset.reset broker.rack client.id client.rack compression.type "
     "errors.deadletterqueue.topic.name.prefix group.consumer.migration.policy "

@@ -79,6 +79,10 @@ class Units(unittest.TestCase):
         self.assertIn("warning: unused parameter", self.shell("./assize", 11))
         self.assertIn("error: unused parameter", self.shell("ASSIZE_WERROR=ON ./assize", 70))
 
+    def test_a_hot_source_cannot_be_moved_unnoticed(self):
+        self.shell("mv code/hot.cpp code/moved.cpp")
+        self.assertIn("code/hot.cpp is in no unit", self.shell("./assize", 70))
+
     def test_clones_share_objects_until_a_precompiled_header_changes(self):
         self.shell("./assize", 11)
         self.shell("git clone . ../second && ccache --zero-stats")

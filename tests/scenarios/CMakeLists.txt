@@ -19,18 +19,24 @@ assize_test(
   LABEL scenarios
   DEPENDS assize_all_messages assize_cluster_world
   SLOW "*/BugBesideCaveat.*"
+       "*/Grid.*/clock_*"
        "*/Grid.*/cut_*"
        "*/Grid.*/disk_*"
+       "*/Grid.*/isolation_*"
        "*/Grid.*/p*"
+       "*/Grid.*/re*"
        "*/Grid.*/s*"
        "*/Grid.*_zookeeper"
        "*/KeptPlan.*/caveats_*"
+       "*/KeptPlan.*/checkers_*"
        "*/Library.*/epoch_exhaustion"
        "*/Library.*/pipeline_without_*"
        "*/Library.*/throughput_100k"
        "*/Library.*/zk_topic_id_dropped"
+       "*/Library.*_with_more_seeds/*"
        "*/LibraryStory.*"
        "*/MovedViolation.*"
+       "*/PlantedBugsTest.*_without_the_planted_bug/*"
        "*/WithZooKeeper.*"
        "*/WithoutNodes.*"
        "*Sweep.*"
@@ -39,7 +45,9 @@ assize_test(
        "Each/*Bug*.is_found_by_*"
        "ForkedRun.with_other_faults_*"
        "JsonSchema.knows_all_keys_*"
-       "LimitGuardDeathTest.ends_a_loop_that_never_waits")
+       "LimitGuardDeathTest.ends_a_loop_that_never_waits"
+       "ScenarioLibrary.makes_plans_*"
+       "Shrink.leaves_what_*")
 add_dependencies(scenarios_test supervisor_guest)
 assize_test_library(assize_cluster_world HOT ../bench/cluster_world.cpp)
 assize_unit(scenarios_test tools audit cli confirm real serve supervisor)
@@ -51,7 +59,8 @@ assize_script_test(operations SCRIPT advice/operations_test.py LABEL cli ARGUMEN
                    SLOW "*.test_a_skipped_poison_*"
                         "*.test_a_slow_consumer_*"
                         "*.test_the_other_fixes_*")
-assize_script_test(ordinary_use SCRIPT ordinary/ordinary_use_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(ordinary_use SCRIPT ordinary/ordinary_use_test.py LABEL cli ARGUMENTS ${program}
+                   SLOW "Limits.test_a_hunt_shrinks_*")
 assize_script_test(outages SCRIPT advice/outages_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(real_cluster SCRIPT real/real_cluster_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(same_result SCRIPT ordinary/same_result_test.py LABEL cli

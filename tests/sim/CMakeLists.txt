@@ -7,6 +7,7 @@ assize_test(sim_test LABEL kernel DEPENDS assize_small_world
             SLOW "KillStorm.killed_processes_*"
                  "Survival.of_everything_*"
                  "Survival.of_pages_*"
+                 "Survival.of_torn_*"
                  "Worlds.the_same_seed_*")
 assize_unit(sim_test disk disk)
 assize_unit(sim_test kernel .)

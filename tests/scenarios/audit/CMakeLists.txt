@@ -7,7 +7,9 @@ assize_script_test(audit_command SCRIPT audit_test.py LABEL cli ARGUMENTS $<TARG
                         "EveryFile.*")
 assize_script_test(audit_of_the_unknown SCRIPT unknown_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>
-                   SLOW "*.test_new_topics_are_audited_*"
+                   SLOW "*.test_an_old_metadata_*"
+                        "*.test_new_topics_are_audited_*"
+                        "*.test_the_edits_of_all_*"
                         "*.test_writes_that_stop_*")
 assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL cli ARGUMENTS
                    $<TARGET_FILE:assize>)

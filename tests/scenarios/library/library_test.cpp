@@ -1,8 +1,9 @@
 // The library of scenarios: each keeps its guarantees, or violates those that it expects to break.
 //
-// By default each runs with its own seed and a few more. $ASSIZE_SEEDS sets the number,
-// $ASSIZE_SEED a single seed: scenarios without expected violations must pass for 1000 seeds, and
-// those with one must show it for 9 of 10.
+// A quick test runs each scenario with its own seed, and a long check adds a few more.
+// $ASSIZE_SEEDS sets their number, and $ASSIZE_SEED selects a single seed. Scenarios without
+// expected violations must pass for 1000 seeds, and the others must show their violation for 9
+// of 10.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -77,20 +78,16 @@ std::string wrong_with(const RunResult& result, checkers::Result expected) {
                        leading->observed);
 }
 
-class Library : public testing::TestWithParam<std::string> {};
-
-TEST_P(Library, keeps_what_it_promises_and_breaks_what_it_expects) {
-    const Scenario scenario = read_library_file(GetParam());
+void expect_results(const Scenario& scenario, const std::vector<std::uint64_t>& seeds) {
     const auto expected =
-        GetParam() == kCanary ? checkers::Result::kViolated : checkers::Result::kHeld;
-    const std::vector<std::uint64_t> seeds = seeds_to_try(scenario);
+        scenario.name == kCanary ? checkers::Result::kViolated : checkers::Result::kHeld;
     const bool expects_nothing = scenario.expect.empty() && scenario.expected_caveats.empty();
     std::vector<std::string> failures;
     for (const std::uint64_t seed : seeds) {
         const std::string wrong = wrong_with(run(plan_of(scenario, seed)), expected);
         if (wrong.empty()) continue;
         const std::string failure =
-            fmt::format("{}\nreproduce: assize run {} --seed {}", wrong, GetParam(), seed);
+            fmt::format("{}\nreproduce: assize run {} --seed {}", wrong, scenario.name, seed);
         EXPECT_NE(seed, scenario.seed) << "the scenario's own seed must show it: " << failure;
         failures.push_back(failure);
         if (failures.size() >= kFailuresMost && expects_nothing) break;
@@ -101,6 +98,19 @@ TEST_P(Library, keeps_what_it_promises_and_breaks_what_it_expects) {
     if (count > kFailuresMost) failures.resize(kFailuresMost);
     EXPECT_LE(count, forgiven) << fmt::format("{} of {} seeds:\n{}", count, seeds.size(),
                                               fmt::join(failures, "\n"));
+}
+
+class Library : public testing::TestWithParam<std::string> {
+protected:
+    const Scenario scenario_ = read_library_file(GetParam());
+};
+
+TEST_P(Library, keeps_what_it_promises_and_breaks_what_it_expects) {
+    expect_results(scenario_, {scenario_.seed});
+}
+
+TEST_P(Library, has_the_expected_results_with_more_seeds) {
+    expect_results(scenario_, seeds_to_try(scenario_));
 }
 
 INSTANTIATE_TEST_SUITE_P(Scenarios, Library, testing::ValuesIn(library()),

@@ -395,7 +395,7 @@ class BugWithZooKeeper : public ::testing::TestWithParam<model::PlantedBug> {};
 TEST_P(BugWithZooKeeper, is_found_by_the_swarm_and_shrunk_to_at_most_six_faults) {
     const auto found = find_planted(GetParam(), 1);
     ASSERT_TRUE(found);
-    EXPECT_LE(shrink(found->plan, found->failure, {.workers = 1}).plan.faults.size(), 6u);
+    EXPECT_LE(shrink(found->plan, found->failure, {.wall_seconds = 600}).plan.faults.size(), 6u);
 }
 
 INSTANTIATE_TEST_SUITE_P(Each, BugWithZooKeeper, ::testing::ValuesIn(kZooKeeperBugs),
@@ -413,7 +413,7 @@ INSTANTIATE_TEST_SUITE_P(Each, BugOfSecurity, ::testing::ValuesIn(kSecurityBugs)
 TEST(BugOfTheAuthorizer, is_shrunk_to_the_acls_that_it_needs) {
     const auto found = find_planted(model::PlantedBug::kPrefixScanStopsEarly, 1);
     ASSERT_TRUE(found);
-    const Plan small = shrink(found->plan, found->failure, {.workers = 1}).plan;
+    const Plan small = shrink(found->plan, found->failure, {.wall_seconds = 600}).plan;
     EXPECT_LE(small.security.acls.size() + small.faults.size(), 3u) << to_toml(small);
     EXPECT_TRUE(small.security.quotas.empty());
 }

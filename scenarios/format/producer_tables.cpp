@@ -19,7 +19,7 @@ namespace {
 
 using model::config::ProducerConfig;
 
-constexpr std::int32_t kValueBytesMost = 1 << 20;
+constexpr std::int32_t kValueBytesMost = 16 << 20;
 
 using PartitionNumber = NumberCodec<std::int32_t, 0, kPartitionsMost - 1>;
 using ValueBytes = NumberCodec<std::int32_t, 0, kValueBytesMost>;

@@ -41,6 +41,20 @@ class VirtualTimeTest(VirtualSessions):
     def test_a_failure_of_a_go_program_repeats(self):
         self.assert_repeats(1, go_program(BILLING / "billing.go", self.folder))
 
+    def test_a_producer_that_cannot_send_its_request_does_not_meet_a_limit(self):
+        outage = self.scenario('[[fault]]\nat = "2500ms"\ncrash = "brokers"\nfor = "12s"\n'
+                               '[expect.limits]\nwrite_outage = "10s"\nsend_latency_p99 = "90s"\n')
+        verdict, _ = self.python(2, """
+import confluent_kafka, os, time
+producer = confluent_kafka.Producer({"bootstrap.servers": os.environ["KAFKA_BOOTSTRAP_SERVERS"]})
+for _ in range(6):
+    producer.produce("orders", b"book")
+    producer.flush()
+    time.sleep(1)
+""", outage)
+        self.assertEqual([each["met"] for each in verdict["limits"]], [False, True])
+        self.assertIn("wrote nothing to orders-0", verdict["limits"][0]["detail"])
+
     def test_asyncio_waits_on_the_virtual_clock(self):
         self.assertEqual(self.python(0, ASYNC_CLIENT)[1], "[7, 7, 7] 300\n")
 

@@ -82,4 +82,13 @@ FaultPeriod FaultTimes::period_of(sim::Instant at) const {
     return open_.empty() && at >= last_at_ ? FaultPeriod::kAfter : FaultPeriod::kDuring;
 }
 
+sim::Instant FaultTimes::first_active(TimeSpan span) const {
+    sim::Instant first = sim::Instant::never();
+    for (const auto& [number, fault] : faults_) {
+        if (fault.span.from <= span.to && span.from <= fault.span.to)
+            first = std::min(first, std::max(fault.span.from, span.from));
+    }
+    return first;
+}
+
 }  // namespace assize::checkers

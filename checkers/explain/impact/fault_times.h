@@ -39,6 +39,8 @@ public:
     /// most. The text says "after" if the nearest fault had already ended. Returns an empty string
     /// if no fault had started.
     std::string during(TimeSpan span) const;
+    /// Returns the first time in `span` at which a fault was active, or Instant::never().
+    sim::Instant first_active(TimeSpan span) const;
 
 private:
     struct Fault {

@@ -56,6 +56,49 @@ LimitVerdict of_rebalances(const ServiceLimit& limit, const OutageEvidence& evid
     return {limit, most->second, fmt::format("group {} had the most rebalances", most->first)};
 }
 
+/// Returns the longest time in which a real producer got no acknowledgement from one of its
+/// partitions, counted from a moment at which a fault was active. A real producer that cannot write
+/// often sends no request, so it may have been waiting during all this time.
+ClientOutage longest_silence(const OutageEvidence& evidence) {
+    const RunState& run = evidence.run;
+    const state::Sends& sends = run.ledger().sends();
+    const sim::Instant end = run.healing().began ? run.healing().began_at : run.now();
+    ClientOutage longest;
+    for (std::uint32_t producer = 0; producer < sends.producers(); ++producer) {
+        const ProducerSetup* setup = run.setup().producer(sends.producer_name(producer));
+        if (!setup || !setup->is_real) continue;
+        std::map<std::string, sim::Instant> acknowledged;  // The last time, by partition.
+        const auto end_silence = [&](const std::string& partition, sim::Instant to) {
+            sim::Instant& last =
+                acknowledged.try_emplace(partition, sim::Instant::origin()).first->second;
+            const sim::Instant from = evidence.faults.first_active({last, to});
+            if (from < to && to - from > longest.length())
+                longest = {{from, to}, setup->name, "", partition, ""};
+            last = std::max(last, to);
+        };
+        for (const state::Send& send : sends.of(producer)) {
+            if (send.ok() && send.partition != state::kNoNumber)
+                end_silence(run.ledger().partition_name(send.partition),
+                            evidence.times.of(send.ended));
+        }
+        for (const auto& [partition, last] : acknowledged) end_silence(partition, end);
+    }
+    return longest;
+}
+
+/// Returns `measured`, unless a wait that the cluster could not see may have exceeded the limit.
+LimitVerdict unless_silent(const LimitVerdict& measured, const OutageEvidence& evidence) {
+    if (!measured.is_met()) return measured;
+    const ClientOutage silence = longest_silence(evidence);
+    if (silence.length().nanoseconds() <= measured.limit.most) return measured;
+    return {
+        measured.limit, std::nullopt,
+        fmt::format(
+            "after a fault, {} wrote nothing to {} for {} ms, and the cluster cannot see whether "
+            "it had records to send",
+            silence.client, silence.partition, sim::whole_ms(silence.length()))};
+}
+
 }  // namespace
 
 std::vector<LimitVerdict> ImpactCollector::check_limits(const RunState& run) const {
@@ -63,12 +106,14 @@ std::vector<LimitVerdict> ImpactCollector::check_limits(const RunState& run) con
     const auto check = [&](const ServiceLimit& limit) {
         switch (limit.measure) {
             case Measure::kFailedSends: return of_failed_sends(limit, run.ledger());
-            case Measure::kWriteOutage:
+            case Measure::kWriteOutage: return unless_silent(of_outage(limit, evidence), evidence);
             case Measure::kReadOutage: return of_outage(limit, evidence);
             case Measure::kSendLatency:
-                return of_latency(limit, latencies_.acknowledged().all(), "acknowledged");
+                return unless_silent(
+                    of_latency(limit, latencies_.acknowledged().all(), "acknowledged"), evidence);
             case Measure::kEndToEnd:
-                return of_latency(limit, flow_.end_to_end().all(), "processed");
+                return unless_silent(of_latency(limit, flow_.end_to_end().all(), "processed"),
+                                     evidence);
             case Measure::kRebalances: break;
         }
         return of_rebalances(limit, evidence);

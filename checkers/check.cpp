@@ -6,6 +6,7 @@
 #include "checkers/caveats/catalogue.h"
 #include "checkers/consistency.h"
 #include "checkers/core/property_table.h"
+#include "checkers/explain/accounts/reader_accounts.h"
 #include "checkers/explain/advice/advise.h"
 #include "checkers/explain/impact/impact_totals.h"
 #include "checkers/explain/impact/transaction_errors.h"
@@ -46,19 +47,17 @@ private:
     Answers answers_;
 };
 
-/// Adds an explanation to each doubt (undecided case) about unread records. If the brokers still
+/// Adds an explanation to each stall. If the brokers still
 /// deny access to the consumer, the explanation is the reason for that denial.
 void name_refusals(Findings& findings, const RunState& run) {
     if (!run.healing().ended) return;
-    for (Violation& doubt : findings.doubts) {
-        if (doubt.anomaly != Anomaly::kPollSkip && doubt.anomaly != Anomaly::kSkippedProcessing)
-            continue;
+    for (Violation& stall : findings.stalls) {
         for (const ConsumerSetup& consumer : run.setup().consumers) {
             const std::string group = consumer.membership ? consumer.membership->group : "";
             const auto why = run.access_refusals().why_refused(consumer.name, run.processes(),
                                                                run.healing().ended_at);
-            if (group != doubt.scope.group || !why) continue;
-            doubt.append_to_summary("; " + *why);
+            if (group != stall.scope.group || !why) continue;
+            stall.append_to_summary("; " + *why);
             break;
         }
     }
@@ -271,6 +270,7 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     const PromiseOfIncident promise_of = promise_of_incident(decision);
     verdict.groups = groups_.summaries(run_, promise_of);
     verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
+    verdict.readers = reader_accounts(run_, impact_collector_.evidence(run_).times, groups_);
     verdict.errors = errors_of(ledger_);
     for (ErrorSummary& each : verdict.errors) {
         // Only the events of a coordinator show whether it wrote an offset.
@@ -279,7 +279,8 @@ Verdict CheckerSet::finish(const std::vector<Expectation>& expectations, CaveatP
     }
     verdict.run_impact = impact_collector_.add_up(verdict, run_);
     sufficient_causes_->explain(verdict.run_impact);
-    verdict.run_impact.topics = topic_impacts(ledger_, groups_.parts(run_), findings_);
+    verdict.run_impact.topics =
+        topic_impacts(ledger_, groups_.parts(run_), findings_, verdict.readers);
     verdict.advice = advise(verdict, run_, groups_.parts(run_), impact_collector_);
     verdict.limits = impact_collector_.check_limits(run_);
     if (!setup_.sees_nodes) without_nodes.complete(verdict);

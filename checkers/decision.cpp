@@ -114,8 +114,13 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
     if (worst && (worst->guarantee.is_promised() || !findings.reports_doubts_first)) {
         report(*worst, verdict);
         verdict.anomalies.assign(anomalies.begin(), anomalies.end());
-    } else if (!findings.doubts.empty()) {
-        report_doubts(findings, verdict);
+    } else if (const std::vector<Violation> doubts = doubts_in(findings); !doubts.empty()) {
+        report_doubts(findings.property, doubts, verdict);
+    } else if (!findings.stalls.empty()) {
+        // The liveness guarantee reports the stall, so the pending records decide nothing.
+        report_doubts(findings.property, findings.stalls, verdict);
+        verdict.promise = Promise::kNone;
+        verdict.reason = attribution_.cause_of(findings.stalls.front())->cause.text;
     } else if (!findings.cannot_tell.empty()) {
         verdict.status = Status::kUndecided;
         verdict.promise = Promise::kNone;
@@ -144,20 +149,30 @@ void Decision::report(const Judged& worst, PropertyVerdict& verdict) const {
     if (!steps.empty()) keep_few(verdict.witness);
 }
 
+std::vector<Violation> Decision::doubts_in(const Findings& findings) const {
+    std::vector<Violation> doubts = findings.doubts;
+    for (const Violation& each : findings.stalls) {
+        const Occurrence* cause = attribution_.cause_of(each);
+        if (!cause || cause->caveat->is_open()) doubts.push_back(each);
+    }
+    return doubts;
+}
+
 /// Describes the first doubt (undecided case) for which the guarantee is promised. If there is no
 /// such doubt, describes the first doubt in the list.
-void Decision::report_doubts(const Findings& findings, PropertyVerdict& verdict) const {
+void Decision::report_doubts(Property property, const std::vector<Violation>& doubts,
+                             PropertyVerdict& verdict) const {
     const auto is_promised = [&](const Violation& each) {
-        return contract_.of(findings.property, each).is_promised();
+        return contract_.of(property, each).is_promised();
     };
-    const auto* promised = sim::find_where(findings.doubts, is_promised);
-    const Violation& doubt = promised ? *promised : findings.doubts.front();
-    Guarantee guarantee = contract_.of(findings.property, doubt);
+    const auto* promised = sim::find_where(doubts, is_promised);
+    const Violation& doubt = promised ? *promised : doubts.front();
+    Guarantee guarantee = contract_.of(property, doubt);
     verdict.status = Status::kUndecided;
     verdict.promise = guarantee.promise;
     verdict.reason = std::move(guarantee.reason);
     verdict.cases = 0;
-    for (const Violation& each : findings.doubts) {
+    for (const Violation& each : doubts) {
         const bool is_alike = each.anomaly == doubt.anomaly;
         verdict.cases += is_alike ? each.cases : 0;
     }

@@ -48,7 +48,10 @@ private:
 
     Judged judge(Property property, const Violation& violation) const;
     void report(const Judged& worst, PropertyVerdict& verdict) const;
-    void report_doubts(const Findings& findings, PropertyVerdict& verdict) const;
+    /// Returns the doubts, and the stalls without a known cause.
+    std::vector<Violation> doubts_in(const Findings& findings) const;
+    void report_doubts(Property property, const std::vector<Violation>& doubts,
+                       PropertyVerdict& verdict) const;
 
     const Contract& contract_;
     const Attribution& attribution_;

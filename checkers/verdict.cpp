@@ -36,6 +36,21 @@ const PropertyVerdict* Verdict::leading() const {
 
 // --- The result of a run.
 
+namespace {
+
+/// Returns true if a guarantee reports records that are missing or could not be checked. The rules
+/// for that guarantee then decide, so that a scenario can expect such a result.
+bool reports_unchecked_records(const Verdict& verdict) {
+    const auto has_status = [&](Property property, Status status) {
+        return verdict.find(property) && verdict.find(property)->status == status;
+    };
+    return has_status(Property::kAckedSurvives, Status::kUndecided) ||
+           has_status(Property::kAckedSurvives, Status::kViolated) ||
+           has_status(Property::kAtLeastOnce, Status::kUndecided);
+}
+
+}  // namespace
+
 std::vector<Objection> objections_to(const Verdict& verdict) {
     using enum Objection::Kind;
     std::vector<Objection> all;
@@ -78,6 +93,11 @@ std::string why_undecided(const Verdict& verdict) {
     if (!verdict.unknowns.empty()) return verdict.unknowns.front();
     for (const PropertyVerdict& each : verdict.properties) {
         if (is_open(verdict, each)) return each.name + ": " + each.summary;
+    }
+    for (const ReaderAccount& each : verdict.readers) {
+        if (each[RecordClass::kUnchecked] == 0 || reports_unchecked_records(verdict)) continue;
+        return "the run does not show whether " + name_of_reader(each) +
+               " will get all records of " + each.topic;
     }
     for (const LimitVerdict& each : verdict.limits) {
         if (each.observed) continue;

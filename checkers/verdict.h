@@ -11,6 +11,7 @@
 #include "checkers/core/caveat_info.h"
 #include "checkers/core/clients_summary.h"
 #include "checkers/core/delivery_summary.h"
+#include "checkers/core/reader_account.h"
 #include "checkers/core/responsibility.h"
 #include "checkers/core/run_impact.h"
 #include "checkers/core/service_limit.h"
@@ -230,6 +231,9 @@ struct Verdict {
     /// True if --strict was given. Harm to clients, such as repeated records, then fails the run
     /// even if no guarantee is violated.
     bool is_strict = false;
+    /// The accounts of the scenario's readers, sorted by the kind of reader, its name and the
+    /// topic.
+    std::vector<ReaderAccount> readers = {};
 
     /// Returns true if the guarantee has the expected status, or if its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;

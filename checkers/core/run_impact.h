@@ -322,6 +322,9 @@ struct RunImpact {
     /// One entry for each combination of client, call, error, topic and cause. The entries with
     /// `is_refusal` come first, and the others follow in chronological order.
     std::vector<ClientError> client_errors = {};
+    /// The processes that still failed again and again when the faults were over.
+    std::vector<std::string> restarting_nodes = {};
+    std::vector<std::string> restarting_consumers = {};
 };
 
 }  // namespace assize::checkers

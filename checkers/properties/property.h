@@ -27,6 +27,9 @@ struct Findings {
     std::vector<Violation> violations = {};
     /// Possible violations that the run can neither prove nor rule out.
     std::vector<Violation> doubts = {};
+    /// The records that running readers have not reached, with the anomaly kConsumerBehind. Such a
+    /// stall is a doubt, but it does not make the run undecided if it has a known cause.
+    std::vector<Violation> stalls = {};
     /// If true, the report prefers a possible violation (see `doubts`) of a guarantee that Kafka
     /// gives to a proven violation that Kafka allows.
     bool reports_doubts_first = false;

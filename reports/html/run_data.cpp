@@ -192,6 +192,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"deliveries", verdict.value("deliveries", nlohmann::ordered_json::array())},
         {"missing_checks", verdict.value("missing_checks", nlohmann::ordered_json::array())},
         {"groups", verdict.at("groups")},
+        {"readers", verdict.at("readers")},
         {"pipelines", verdict.at("pipelines")},
         {"errors", verdict.at("errors")},
         {"account", verdict.at("account")},

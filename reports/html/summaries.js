@@ -17,6 +17,12 @@ function showAccounts(run, goTo) {
     byId(section).append(element("p", {}, `Undecided: ${sentence}`),
       ...(lines.length ? [element("pre", {}, lines.join("\n"))] : []));
   }
+  fillSection("readers", run.readers,
+    ["Reader", "Topic", "Acknowledged", "Processed", "Before its start", "Skipped", "Lost",
+     "Deleted", "Aborted", "Pending", "Not checked"],
+    (each) => [each.kind === "consumer" ? each.reader : `${each.kind} ${each.reader}`, each.topic,
+               each.acknowledged, each.processed, each.before_start, each.skipped, each.lost,
+               each.deleted, each.aborted, each.pending, each.unchecked], []);
   fillSection("groups", run.groups,
     ["Group", "Processed once", "Duplicated", "Skipped", "Deleted before it read them",
      "Not processed yet", "From before it began"],

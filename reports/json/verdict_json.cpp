@@ -159,6 +159,21 @@ static void members(JsonMembers& json, checkers::Backlog& backlog) {
     json.optional("is_overtaken", backlog.is_overtaken);
 }
 
+static void members(JsonMembers& json, checkers::ReaderAccount& account) {
+    json.required("reader", account.reader);
+    json.required("kind", account.kind);
+    json.required("topic", account.topic);
+    json.required("repeated", account.repeated);
+    json.required("aborted_reads", account.aborted_reads);
+    json.required("longest_delay_ms", account.longest_delay);
+    json.required("lag", account.lag);
+    json.required("acknowledged", account.acknowledged);
+    for (std::size_t i = 0; i < checkers::kRecordClasses; ++i) {
+        const std::string name(to_string(static_cast<checkers::RecordClass>(i)));
+        json.required(name.c_str(), account.records[i]);
+    }
+}
+
 static void members(JsonMembers& json, checkers::GroupSummary& summary) {
     json.required("group", summary.group);
     json.required("processed_once", summary.processed_once);
@@ -376,6 +391,8 @@ static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
     json.optional("refusals", run_impact.refusals);
     json.optional("obstacles", run_impact.obstacles);
     json.optional("client_errors", run_impact.client_errors);
+    json.optional("restarting_nodes", run_impact.restarting_nodes);
+    json.optional("restarting_consumers", run_impact.restarting_consumers);
     json.required("harms", run_impact.impacts);
 }
 
@@ -491,6 +508,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("not_checked", run.verdict.not_checked, is_partial);
     json.optional("has_unscoped_caveat", run.verdict.has_unscoped_caveat);
     impact_members(json, run.verdict.run_impact, run.verdict.advice);
+    json.optional("readers", run.verdict.readers);
     json.optional("groups", run.verdict.groups);
     json.optional("pipelines", run.verdict.pipelines);
     if (json.is_reading() || is_partial || run.verdict.find(checkers::Property::kAppAtLeastOnce)) {

@@ -4,7 +4,10 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
+#include "checkers/core/property_table.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
 
@@ -60,9 +63,36 @@ std::int64_t failed_sends(const checkers::RunImpact& run_impact) {
     return failed;
 }
 
-/// Returns one clause about the failed sends, and one clause for each outage that is longer than an
-/// ordinary failover.
-std::vector<std::string> disruptions_of(const checkers::RunImpact& run_impact) {
+/// Returns the reader that was furthest behind. A reader counts if it never caught up, or if its
+/// longest delay exceeds the longest read outage by more than an ordinary failover.
+std::optional<checkers::ReaderAccount> lagging_reader(const Verdict& verdict) {
+    const auto& outage = verdict.run_impact.longest_read_outage;
+    std::pair<std::int64_t, sim::Duration> most{0, kOrdinaryFailover};
+    if (outage) most.second += outage->length();
+    std::optional<checkers::ReaderAccount> found;
+    for (const checkers::ReaderAccount& each : sum_over_topics(verdict.readers)) {
+        const std::pair behind{each[checkers::RecordClass::kPending], each.longest_delay};
+        if (behind <= most) continue;
+        most = behind;
+        found = each;
+    }
+    return found;
+}
+
+std::string lag_in_words(const checkers::ReaderAccount& account) {
+    const std::string all = count_of(account.acknowledged, "record");
+    if (const std::int64_t pending = account[checkers::RecordClass::kPending]) {
+        return fmt::format("{} was still {} of {} behind at the end", name_of_reader(account),
+                           grouped(pending), all);
+    }
+    return fmt::format("{} fell {} of {} ({}) behind", name_of_reader(account),
+                       grouped(account.lag), all, short_duration(account.longest_delay));
+}
+
+/// Returns one clause about the failed sends, one clause for each outage that is longer than an
+/// ordinary failover, and one clause about a reader's lag.
+std::vector<std::string> disruptions_of(const Verdict& verdict) {
+    const checkers::RunImpact& run_impact = verdict.run_impact;
     std::vector<std::string> clauses;
     if (const std::int64_t failed = failed_sends(run_impact)) {
         clauses.push_back(
@@ -74,6 +104,7 @@ std::vector<std::string> disruptions_of(const checkers::RunImpact& run_impact) {
     };
     add(run_impact.longest_write_outage, "writes stopped");
     add(run_impact.longest_read_outage, "reads stopped");
+    if (const auto reader = lagging_reader(verdict)) clauses.push_back(lag_in_words(*reader));
     return clauses;
 }
 
@@ -91,12 +122,23 @@ std::string unmet_expectation(const Lead& lead, const Verdict& verdict) {
                        lead.property ? status(lead.property->status) : "not checked");
 }
 
+/// Describes what is stuck. A restart loop replaces the list of its symptoms in the cluster.
+std::string stall_in_words(const checkers::PropertyVerdict& about, const Verdict& verdict) {
+    const bool is_cluster = &about == verdict.find(checkers::Property::kClusterRecovers);
+    const std::vector<std::string>& loops =
+        is_cluster ? verdict.run_impact.restarting_nodes : verdict.run_impact.restarting_consumers;
+    if (loops.empty()) return about.summary;
+    return fmt::format("{} {} in a restart loop, and {}", listed(loops),
+                       loops.size() == 1 ? "is" : "are",
+                       is_cluster ? "the cluster did not recover" : about.summary);
+}
+
 void name_impact(Headline& headline, const Verdict& verdict) {
     const ImpactTotal& impact = *headline.impact;
     headline.label = words_of_impact(impact).label;
     headline.sentence = amount_of(impact);
     if (impact.impact == Impact::kStuck && headline.about && !headline.about->summary.empty())
-        headline.sentence = headline.about->summary;
+        headline.sentence = stall_in_words(*headline.about, verdict);
     std::vector<std::string> topics;
     for (const checkers::TopicImpact& each : verdict.run_impact.topics) {
         if (impact.impact == Impact::kLost && each.lost > 0) topics.push_back(each.topic);
@@ -119,7 +161,7 @@ void name_outcome(Headline& headline, const Lead& lead, const Verdict& verdict) 
     if (lead.property)
         return name(lead.property->status == Status::kUndecided ? "UNDECIDED" : "VIOLATED",
                     summary);
-    if (const auto clauses = disruptions_of(verdict.run_impact); !clauses.empty()) {
+    if (const auto clauses = disruptions_of(verdict); !clauses.empty()) {
         headline.is_about_service = true;
         return name("NO DATA LOST, BUT", listed(clauses));
     }
@@ -163,8 +205,8 @@ Headline headline_of(const Verdict& verdict) {
     name_outcome(headline, lead, verdict);
     if (is_outranked_by_outage(lead, verdict)) {
         headline.label = "OUTAGE";
-        headline.sentence = fmt::format("{}, and {}", listed(disruptions_of(verdict.run_impact)),
-                                        in_words(*lead.impact));
+        headline.sentence =
+            fmt::format("{}, and {}", listed(disruptions_of(verdict)), in_words(*lead.impact));
         headline.is_about_service = true;
     }
     headline.tone = tone_of(headline, verdict);
@@ -182,7 +224,8 @@ bool shows_same_effect(const Verdict& verdict, const Verdict& other) {
         const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
         const checkers::ClientOutage* again = longest_outage(other.run_impact);
         if (!outage || outage->length() <= kOrdinaryFailover)
-            return failed_sends(other.run_impact) > 0;
+            return failed_sends(verdict.run_impact) > 0 ? failed_sends(other.run_impact) > 0
+                                                        : lagging_reader(other).has_value();
         return again && again->length() * 4 >= outage->length() * 3;
     }
     if (headline.about) {
@@ -212,7 +255,7 @@ std::vector<const checkers::Obstacle*> main_obstacles(const Verdict& verdict,
     };
     std::vector<const checkers::Obstacle*> found;
     for (const checkers::Obstacle& each : verdict.run_impact.obstacles) {
-        if (headline.is_about_service && outage &&
+        if (headline.is_about_service && outage && !lagging_reader(verdict) &&
             (each.span.to < outage->span.from || outage->span.to < each.span.from))
             continue;
         const auto same = std::ranges::find(found, each.kind, &checkers::Obstacle::kind);

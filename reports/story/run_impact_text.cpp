@@ -179,7 +179,9 @@ private:
     void add_summaries() {
         constexpr std::size_t kSummariesMost = 8;
         std::vector<SummaryText> all = summaries_of(verdict_);
-        if (verdict_.clients) std::ranges::move(in_words(*verdict_.clients), back_inserter(all));
+        if (verdict_.clients)
+            std::ranges::move(in_words(*verdict_.clients),
+                              inserter(all, all.begin() + std::ssize(verdict_.deliveries)));
         for (std::size_t i = 0; i < std::min(all.size(), kSummariesMost); ++i) {
             add(all[i].text);
             const std::vector<std::string>& causes = all[i].causes;

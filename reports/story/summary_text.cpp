@@ -9,6 +9,7 @@
 
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
+#include "sim/containers.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -47,6 +48,13 @@ std::vector<std::string> causes_in_words(const std::vector<checkers::GroupCause>
                         were(cause.records, thing, is_repeat ? "duplicated" : skipped)));
     }
     return words;
+}
+
+/// Returns true if the reader got nothing wrong, and has processed all records that were due.
+bool is_exactly_once(const checkers::ReaderAccount& account) {
+    using enum checkers::RecordClass;
+    return account.repeated == 0 && account.aborted_reads == 0 &&
+           account[kProcessed] + account[kBeforeStart] + account[kAborted] == account.acknowledged;
 }
 
 std::string retention_in_words(const checkers::Backlog& backlog) {
@@ -143,17 +151,27 @@ SummaryText in_words(const checkers::DeliverySummary& summary) {
     return {.text = std::move(words), .causes = summary.causes};
 }
 
-SummaryText in_words(const checkers::GroupSummary& summary) {
-    const std::string others = other_outcomes(
-        "record", {{summary.repeated, "duplicated"},
-                   {summary.skipped, "skipped"},
-                   {summary.before_start, "written before the group started"},
-                   {summary.never_seen, "deleted or lost before the group got there"},
-                   {summary.behind, "not processed yet"}});
-    return {.text = fmt::format("group {} processed {} exactly once{}{}", summary.group,
-                                count_of(summary.processed_once, "record"), others,
-                                backlog_in_words(summary.backlog)),
-            .causes = causes_in_words(summary.causes, "record", "skipped")};
+SummaryText in_words(const checkers::ReaderAccount& account, const checkers::GroupSummary& group) {
+    using enum checkers::RecordClass;
+    // The counts of the group also include the records whose send has failed.
+    const bool is_flawless = is_exactly_once(account) && group.repeated + group.skipped == 0;
+    const std::string processed = is_flawless && account[kProcessed] > 0
+                                      ? count_of(account[kProcessed], "record") + " exactly once"
+                                      : grouped(account[kProcessed]) + " of " +
+                                            count_of(account.acknowledged, "acknowledged record");
+    const std::string others =
+        other_outcomes("record", {{account.repeated, "duplicated"},
+                                  {account.aborted_reads, "read from aborted transactions"},
+                                  {account[kSkipped], "skipped"},
+                                  {account[kLost], "lost"},
+                                  {account[kDeleted], "deleted before it got there"},
+                                  {account[kPending], "not processed yet"},
+                                  {account[kUnchecked], "not checked"},
+                                  {account[kAborted], "aborted"},
+                                  {account[kBeforeStart], "written before it started"}});
+    return {.text = fmt::format("{} processed {}{}{}", name_of_reader(account), processed, others,
+                                backlog_in_words(group.backlog)),
+            .causes = causes_in_words(group.causes, "record", "skipped")};
 }
 
 SummaryText in_words(const checkers::PipelineSummary& summary) {
@@ -175,7 +193,6 @@ SummaryText in_words(const checkers::PipelineSummary& summary) {
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
     std::vector<SummaryText> summaries;
     for (const auto& each : verdict.deliveries) summaries.push_back(in_words(each));
-    for (const auto& each : verdict.groups) summaries.push_back(in_words(each));
     for (const auto& each : verdict.pipelines) summaries.push_back(in_words(each));
     for (const checkers::ErrorSummary& each : verdict.errors) {
         if (each.outcome != "fail" || each.applied == 0) continue;
@@ -183,6 +200,17 @@ std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict) {
             {fmt::format("{} of {} {} that failed with {} took effect", grouped(each.applied),
                          grouped(each.applied + each.not_applied + each.undecided),
                          requests_in_words(each.request), each.error)});
+    }
+    std::vector<checkers::ReaderAccount> readers = sum_over_topics(verdict.readers);
+    sim::stable_sort(readers, {}, is_exactly_once);  // The terminal shows only the first ones.
+    for (const checkers::ReaderAccount& each : readers) {
+        using enum checkers::ReaderKind;
+        const auto* group = each.kind == kGroup ? sim::find_by(verdict.groups, each.reader,
+                                                               &checkers::GroupSummary::group)
+                                                : nullptr;
+        const bool has_all = each[checkers::RecordClass::kProcessed] == each.acknowledged;
+        if (each.kind == kPipeline && has_all) continue;  // Its own summary is complete.
+        summaries.push_back(in_words(each, group ? *group : checkers::GroupSummary()));
     }
     return summaries;
 }

@@ -15,10 +15,11 @@ struct SummaryText {
 };
 
 SummaryText in_words(const checkers::DeliverySummary& summary);
-SummaryText in_words(const checkers::GroupSummary& summary);
+/// Names each class of the account that is not empty. `group` adds the causes and the backlog.
+SummaryText in_words(const checkers::ReaderAccount& account, const checkers::GroupSummary& group);
 SummaryText in_words(const checkers::PipelineSummary& summary);
 
-/// Returns the summaries of deliveries, groups and pipelines, and of requests that were reported as
+/// Returns the summaries of deliveries and of readers, and of requests that were reported as
 /// failed but took effect.
 std::vector<SummaryText> summaries_of(const checkers::Verdict& verdict);
 

@@ -195,6 +195,11 @@ RunSummary repeating_run() {
     run.verdict.properties.insert(run.verdict.properties.begin() + 1, repeated_record(witness));
     run.verdict.expectations = {{"delivery.at-most-once", checkers::Status::kViolated, true}};
     run.verdict.groups = {account_of_billing(witness)};
+    run.verdict.readers = {{.reader = "billing",
+                            .topic = "orders",
+                            .acknowledged = 815,
+                            .records = {815},
+                            .repeated = 3}};
     return run;
 }
 

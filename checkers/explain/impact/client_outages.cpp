@@ -128,22 +128,6 @@ private:
         }
     }
 
-    /// Returns true if the partition was permanently deleted before the middle of the wait.
-    bool is_deleted(const ClientOutage& wait) const {
-        const std::string name = wait.partition + (wait.partition == wait.topic ? "-0" : "");
-        const Outages::Partition* partition = outages.find(name);
-        if (!partition || !partition->topic_id.empty()) return false;
-        const auto& logs = run.ledger().logs().partitions();
-        for (std::uint32_t number = 0; number < logs.size(); ++number) {
-            const auto& deletions = logs[number].deletions;
-            if (deletions.empty() || run.ledger().partition_name(number) != name) continue;
-            if (deletions.back().by == state::Logs::DeletedBy::kTopicDeletion &&
-                times.of(deletions.back().event) <= wait.span.from + wait.length() / 2)
-                return true;
-        }
-        return false;
-    }
-
     /// Returns the partition's leader at the start of the wait. If the client had not chosen a
     /// partition, returns the leaders of all partitions of the topic.
     std::vector<std::int32_t> leaders_of(const ClientOutage& wait) const {
@@ -226,8 +210,11 @@ private:
             if (wait.request_timed_out) wait.cause += "; " + timeout;
         } else if (was_absent) {
             wait.cause = times.absence_of(client.processes.front(), wait.span)->text;
-        } else if (is_deleted(wait)) {
-            wait.cause = wait.partition + " was deleted";
+        } else if (const TimeSpan absence = last_absence(wait, outages);
+                   overlap(absence, wait.span) * 2 >= wait.length()) {
+            const bool is_deleted = absence.from != sim::Instant::origin();
+            wait.cause = fmt::format("{}{} {}", wait.partition == wait.topic ? "topic " : "",
+                                     wait.partition, is_deleted ? "was deleted" : "did not exist");
         } else if (follows_fault && wait.length() > client.busy_for) {
             std::string timeout;
             for (const std::string& name : client.processes) {
@@ -524,6 +511,11 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
     LongestStall stall(evidence, times, counted);
     offer_reads(stall, evidence, counted);
     return stall.longest;
+}
+
+TimeSpan last_absence(const ClientOutage& wait, const Outages& outages) {
+    return outages.last_absence(wait.partition + (wait.partition == wait.topic ? "-0" : ""),
+                                wait.span.to);
 }
 
 std::vector<Stall> find_ended_stalls(const OutageEvidence& evidence) {

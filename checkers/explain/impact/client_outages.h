@@ -38,6 +38,9 @@ std::optional<ClientOutage> longest_read_outage(const OutageEvidence& evidence,
                                                 const std::vector<OutageTime>& times,
                                                 Waits counted = Waits::kNoticed);
 
+/// Returns the last period up to the end of a wait in which its partition or topic did not exist.
+TimeSpan last_absence(const ClientOutage& wait, const Outages& outages);
+
 /// The start of the cause of an outage that followed a fault, if no state of the cluster explains
 /// it.
 inline constexpr std::string_view kWaitWithoutState = "the wait occurred";

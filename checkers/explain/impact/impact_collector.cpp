@@ -63,6 +63,31 @@ std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
     return all;
 }
 
+/// Returns true if a process kept failing after the faults. The delay between restarts can grow to
+/// minutes, so it also suffices that the reason for its earlier failed starts still exists.
+bool is_in_restart_loop(const std::string& process, const RunState& run) {
+    constexpr std::int64_t kFailures = 2;
+    const auto follows_faults = [&](const ProcessHistory::Death& each) {
+        return run.healing().began && each.at > run.healing().began_at;
+    };
+    const auto ends_each_start = [&](const Obstacle* each) {
+        return each->process == process && each->times >= kFailures &&
+               (each->kind == ObstacleKind::kProbe || each->kind == ObstacleKind::kWrongId);
+    };
+    return std::ranges::count_if(run.processes().find(process).deaths, follows_faults) >=
+               kFailures ||
+           std::ranges::any_of(run.obstacles().lasting_at(run.now()), ends_each_start);
+}
+
+template <class Setup>
+std::vector<std::string> find_restart_loops(const std::vector<Setup>& all, const RunState& run) {
+    std::vector<std::string> names;
+    for (const Setup& each : all) {
+        if (is_in_restart_loop(each.name, run)) names.push_back(each.name);
+    }
+    return names;
+}
+
 }  // namespace
 
 void ImpactCollector::on_event(const Events& event) {
@@ -101,8 +126,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     run_impact.impacts = impacts_of(run_impact, verdict);
     std::ranges::move(find_expired(groups_.parts(run)), std::back_inserter(run_impact.impacts));
     run_impact.client_errors = client_errors_.summarize(evidence);
-    std::ranges::move(find_refusals(ledger_, faults_, run.setup(), run_impact),
-                      std::back_inserter(run_impact.impacts));
+    std::ranges::move(find_refusals(evidence, run_impact), std::back_inserter(run_impact.impacts));
     if (auto refused = find_refused_producers(run)) {
         run_impact.impacts.push_back(std::move(*refused));
     }
@@ -110,6 +134,8 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
         run_impact.impacts.push_back(std::move(*unstable));
     }
     run_impact.obstacles = run.obstacles().all(run.now());
+    run_impact.restarting_nodes = find_restart_loops(run.setup().nodes, run);
+    run_impact.restarting_consumers = find_restart_loops(run.setup().consumers, run);
     run_impact.refusals = run.access_refusals().all();
     std::ranges::move(find_access_impacts(verdict, run), std::back_inserter(run_impact.impacts));
     sort_worst_first(run_impact.impacts);

@@ -36,10 +36,33 @@ std::int64_t violations_of(const Verdict& verdict, Property property) {
     return found && found->has_violation() ? found->cases : 0;
 }
 
+/// Returns the skipped records in the accounts of one reader, or of all readers of a kind. The
+/// guarantees can have another count: they include records that were not acknowledged, and they
+/// exclude skips about which Kafka promises nothing. The larger count is the impact.
+std::int64_t skipped_in_accounts(const Verdict& verdict, ReaderKind kind,
+                                 std::string_view reader = {}) {
+    std::int64_t skipped = 0;
+    for (const ReaderAccount& each : verdict.readers) {
+        if (each.kind == kind && (reader.empty() || each.reader == reader))
+            skipped += each[RecordClass::kSkipped];
+    }
+    return skipped;
+}
+
 /// Returns the number of records that were skipped by consumers without a group.
 std::int64_t skipped_by_consumers(const Verdict& verdict) {
-    return std::max(exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
-                    violations_of(verdict, Property::kNoSkip));
+    return std::max({exposure_of(verdict, Property::kAtLeastOnce, "passed_by_consumers"),
+                     violations_of(verdict, Property::kNoSkip),
+                     skipped_in_accounts(verdict, ReaderKind::kConsumer)});
+}
+
+std::int64_t skipped_by(const GroupSummary& group, const Verdict& verdict) {
+    return std::max(group.skipped, skipped_in_accounts(verdict, ReaderKind::kGroup, group.group));
+}
+
+std::int64_t skipped_by(const PipelineSummary& pipeline, const Verdict& verdict) {
+    return std::max(pipeline.lost,
+                    skipped_in_accounts(verdict, ReaderKind::kPipeline, pipeline.group));
 }
 
 /// A liveness guarantee, and the kind of item that it checks, such as sends or partitions.
@@ -70,6 +93,7 @@ public:
         find_reordered();
         for (const GroupSummary& group : verdict_.groups) find_in(group);
         for (const PipelineSummary& pipeline : verdict_.pipelines) find_in(pipeline);
+        find_repeated_reads();
         for (const Progress& progress : kProgress) find_stuck(progress);
         return std::move(impacts_);
     }
@@ -126,9 +150,15 @@ private:
     }
 
     void find_skipped() {
+        std::int64_t due = 0;
+        for (const ReaderAccount& each : verdict_.readers) {
+            using enum RecordClass;
+            if (each.kind == ReaderKind::kConsumer)
+                due += each[kProcessed] + each[kSkipped] + each[kPending];
+        }
         add({.impact = Impact::kSkipped,
              .records = skipped_by_consumers(verdict_),
-             .of = exposure_of(verdict_, Property::kAtLeastOnce, "for_consumers"),
+             .of = std::max(due, exposure_of(verdict_, Property::kAtLeastOnce, "for_consumers")),
              .what = "records that consumers had to read",
              .property = explained_by({Property::kNoSkip, Property::kAtLeastOnce}),
              .sentence = "consumers moved past these records without receiving them"});
@@ -146,6 +176,19 @@ private:
              .what = "records sent",
              .property = explained_by({Property::kAtMostOnce, Property::kExactlyOnce}),
              .sentence = "the records are in the log more than once"});
+    }
+
+    /// Adds the duplicates that no guarantee covers. For example, a consumer without a group reads
+    /// its partitions again after a restart.
+    void find_repeated_reads() {
+        if (sim::find_by(impacts_, Impact::kRepeated, &ImpactTotal::impact)) return;
+        for (const ReaderAccount& each : sum_over_topics(verdict_.readers)) {
+            add({.impact = Impact::kRepeated,
+                 .records = each.repeated,
+                 .of = each[RecordClass::kProcessed],
+                 .what = fmt::format("records that {} processed", name_of_reader(each)),
+                 .sentence = name_of_reader(each) + " received these records more than once"});
+        }
     }
 
     void find_reordered() {
@@ -169,22 +212,24 @@ private:
     }
 
     void find_in(const GroupSummary& group) {
+        const std::int64_t skipped = skipped_by(group, verdict_);
         const std::int64_t all =
-            group.processed_once + group.repeated + group.skipped + group.never_seen + group.behind;
+            group.processed_once + group.repeated + skipped + group.never_seen + group.behind;
         const std::string what = fmt::format("records that group {} had to process", group.group);
         const std::string& name = group.group;
-        add_incidents(Impact::kSkipped, group.skipped, all, what, name, Property::kAtLeastOnce,
+        add_incidents(Impact::kSkipped, skipped, all, what, name, Property::kAtLeastOnce,
                       group.causes);
         add_incidents(Impact::kRepeated, group.repeated, all, what, name, Property::kAtMostOnce,
                       group.causes);
     }
 
     void find_in(const PipelineSummary& pipeline) {
+        const std::int64_t skipped = skipped_by(pipeline, verdict_);
         const std::int64_t all =
-            pipeline.processed_once + pipeline.repeated + pipeline.lost + pipeline.behind;
+            pipeline.processed_once + pipeline.repeated + skipped + pipeline.behind;
         const std::string what = fmt::format("inputs of pipeline {}", pipeline.group);
         const std::string& name = pipeline.group;
-        add_incidents(Impact::kSkipped, pipeline.lost, all, what, name, Property::kExactlyOnce,
+        add_incidents(Impact::kSkipped, skipped, all, what, name, Property::kExactlyOnce,
                       pipeline.causes);
         add_incidents(Impact::kRepeated, pipeline.repeated, all, what, name, Property::kExactlyOnce,
                       pipeline.causes);
@@ -209,6 +254,9 @@ private:
         const GroupAnomaly anomaly =
             impact == Impact::kSkipped ? GroupAnomaly::kSkipped : GroupAnomaly::kRepeated;
         const auto cause = std::ranges::find(causes, anomaly, &GroupCause::anomaly);
+        if (impact == Impact::kSkipped)
+            found.sentence =
+                fmt::format("group {} moved past these records without processing them", name);
         if (cause != causes.end()) found.sentence = cause->cause;
         add(std::move(found));
     }
@@ -266,14 +314,20 @@ bool is_unread(const state::Ledger& ledger, const OffsetRow& row) {
 using state::Ledger;
 using state::Send;
 
-/// Counts the non-transactional sends that failed with `error` before the first fault.
-std::int64_t refused_sends(const Ledger& ledger, const FaultTimes& faults,
-                           const ClientError& error) {
+/// Counts the non-transactional sends that failed with `error` before the first fault. A send was
+/// not rejected if it only waited in vain for a topic that was created later.
+std::int64_t refused_sends(const OutageEvidence& evidence, const ClientError& error) {
+    const Ledger& ledger = evidence.run.ledger();
+    const sim::Instant created =
+        evidence.outages.last_absence(error.topic + "-0", sim::Instant::origin()).to;
     const auto& sends = ledger.sends().of(ledger.sends().find_producer(error.client));
     return std::ranges::count_if(sends, [&](const Send& send) {
+        const bool was_early =
+            evidence.times.of(send.ended) < created && created != sim::Instant::never();
+        if (was_early && error.error == "REQUEST_TIMED_OUT") return false;
         return send.transaction == kNoNumber && send.error != kNoNumber &&
-               faults.is_before_faults(send.ended) && ledger.word(send.error) == error.error &&
-               ledger.word(send.topic) == error.topic;
+               evidence.faults.is_before_faults(send.ended) &&
+               ledger.word(send.error) == error.error && ledger.word(send.topic) == error.topic;
     });
 }
 
@@ -289,8 +343,10 @@ void count_by_verdict(RunImpact& run_impact, const Verdict& verdict) {
     // were deleted too early.
     run_impact.lost = std::max(run_impact.lost, violations_of(verdict, Property::kAckedSurvives));
     run_impact.skipped = skipped_by_consumers(verdict);
-    for (const GroupSummary& group : verdict.groups) run_impact.skipped += group.skipped;
-    for (const PipelineSummary& pipeline : verdict.pipelines) run_impact.skipped += pipeline.lost;
+    for (const GroupSummary& group : verdict.groups)
+        run_impact.skipped += skipped_by(group, verdict);
+    for (const PipelineSummary& pipeline : verdict.pipelines)
+        run_impact.skipped += skipped_by(pipeline, verdict);
     // Take the maximum, because a record that is reordered within its key is also reordered within
     // its partition.
     run_impact.reordered = std::max(violations_of(verdict, Property::kOrderProducer),
@@ -352,8 +408,8 @@ std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& pa
     return impacts;
 }
 
-std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& faults,
-                                       const RunConfig& setup, const RunImpact& run_impact) {
+std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence,
+                                       const RunImpact& run_impact) {
     // The errors of consumers are stored under the empty key.
     std::map<std::string_view, ImpactTotal> by_error;
     std::set<std::string_view> consumers;
@@ -363,7 +419,8 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
     };
     std::set<std::tuple<std::string_view, std::string_view, std::string_view>> counted;
     const auto all_consumers = std::ranges::count_if(
-        setup.consumers, [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
+        evidence.run.setup().consumers,
+        [](const ConsumerSetup& each) { return each.name != kCommittedReader; });
     for (const ClientError& error : run_impact.client_errors) {
         if (error.call == "send") {
             // The same error can have several entries, one for each cause. refused_sends() counts
@@ -372,7 +429,7 @@ std::vector<ImpactTotal> find_refusals(const Ledger& ledger, const FaultTimes& f
                 !counted.emplace(error.client, error.error, error.topic).second)
                 continue;
             const std::int64_t records =
-                error.is_refusal ? error.times : refused_sends(ledger, faults, error);
+                error.is_refusal ? error.times : refused_sends(evidence, error);
             if (records == 0) continue;
             add(error.error, {Impact::kRefused, records, run_impact.sent, "records sent", "",
                               told_in_words(error)});
@@ -419,7 +476,8 @@ std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunSt
 
 std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
                                        const std::vector<GroupDelivery::Part>& parts,
-                                       const std::vector<Findings>& findings) {
+                                       const std::vector<Findings>& findings,
+                                       const std::vector<ReaderAccount>& readers) {
     std::map<std::string_view, TopicImpact> topics;
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const auto& sends = ledger.sends().of(producer);
@@ -456,6 +514,10 @@ std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
         topic.processed_twice += part.repeats.repeated;
         topic.skipped += part.skips.skipped;
     }
+    std::map<std::string_view, std::int64_t> skipped;
+    for (const ReaderAccount& each : readers) skipped[each.topic] += each[RecordClass::kSkipped];
+    for (const auto& [name, records] : skipped)
+        topics[name].skipped = std::max(topics[name].skipped, records);
     std::vector<TopicImpact> harmed;
     for (auto& [name, topic] : topics) {
         topic.topic = name;

@@ -5,7 +5,7 @@
 
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
-#include "checkers/explain/impact/fault_times.h"
+#include "checkers/explain/impact/outage_causes.h"
 #include "checkers/properties/group/delivery.h"
 #include "checkers/properties/property.h"
 #include "checkers/properties/run_state.h"
@@ -39,8 +39,7 @@ std::vector<ImpactTotal> find_expired(const std::vector<GroupDelivery::Part>& pa
 /// fault. Transactional sends are excluded from this second rule, because an ordinary abort makes
 /// them fail too. The list ends with the consumers that cannot read because of a setting.
 /// Requires: `run_impact` already has the sends and the client errors.
-std::vector<ImpactTotal> find_refusals(const state::Ledger& ledger, const FaultTimes& faults,
-                                       const RunConfig& setup, const RunImpact& run_impact);
+std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence, const RunImpact& run_impact);
 
 /// Returns the transactional producers that did not get a producer id. Returns std::nullopt if all
 /// producers got an id.
@@ -54,6 +53,7 @@ std::vector<ImpactTotal> find_access_impacts(const Verdict& verdict, const RunSt
 /// Requires: `findings` contains the findings of all guarantees.
 std::vector<TopicImpact> topic_impacts(const state::Ledger& ledger,
                                        const std::vector<GroupDelivery::Part>& parts,
-                                       const std::vector<Findings>& findings);
+                                       const std::vector<Findings>& findings,
+                                       const std::vector<ReaderAccount>& readers);
 
 }  // namespace assize::checkers

@@ -50,6 +50,7 @@ void Outages::on_event(const Events& event) {
     } else if (event.as<model::BecameFollower>() || event.as<model::ReplicaStopped>()) {
         on_end_of_lead(event);
     } else if (const auto* changed = event.as<model::PartitionChanged>()) {
+        note_existence(fmt::format("{}-{}", changed->topic, changed->partition), changed->topic_id);
         if (changed->leader_elected && changed->unclean) {
             unclean_.emplace(fmt::format("{}-{}", changed->topic_id, changed->partition),
                              changed->leader_epoch);
@@ -118,6 +119,7 @@ void Outages::on(const model::BecameLeader& fact, const sim::Event& event, sim::
         partition = &partitions_[*name];
         partition->name = run_.trace().name(*name);
         partition->topic_id = fact.topic_id;
+        note_existence(partition->name, fact.topic_id);
         partition->leaders.clear();
         partition->last_leader.reset();
         partition->leader_epoch = -1;
@@ -231,7 +233,28 @@ void Outages::on_process(const Events& event) {
     }
 }
 
+void Outages::note_existence(const std::string& partition, std::string_view topic_id) {
+    std::vector<Existence>& all = existences_[partition];
+    if (!sim::find_by(all, topic_id, &Existence::topic_id))
+        all.push_back({std::string(topic_id), {run_.now(), sim::Instant::never()}});
+}
+
+TimeSpan Outages::last_absence(std::string_view partition, sim::Instant at) const {
+    TimeSpan absence{sim::Instant::origin(), sim::Instant::never()};
+    const std::vector<Existence>* all = sim::lookup(existences_, partition);
+    if (!all) return absence;
+    for (const Existence& each : *all) {
+        absence.to = std::min(absence.to, each.span.from);
+        if (each.span.to < at) absence = {each.span.to, sim::Instant::never()};
+    }
+    return absence;
+}
+
 void Outages::on_deleted(const model::TopicDeleted& fact) {
+    for (auto& [partition, all] : existences_) {
+        if (topic_of(partition) == fact.topic && all.back().topic_id == fact.topic_id)
+            all.back().span.to = std::min(all.back().span.to, run_.now());
+    }
     for (auto& [name_id, partition] : partitions_) {
         if (topic_of(partition.name) != fact.topic || partition.topic_id != fact.topic_id) continue;
         partition.topic_id.clear();  // Later events must not match this partition.

@@ -118,6 +118,10 @@ public:
     const std::map<sim::NameId, Partition>& partitions() const { return partitions_; }
     /// Returns null if the partition never had a leader.
     const Partition* find(std::string_view name) const;
+    /// Returns the last period that started before `at` in which a partition did not exist. The
+    /// period before the first creation starts at Instant::origin(). A period that has not ended
+    /// ends at Instant::never().
+    TimeSpan last_absence(std::string_view partition, sim::Instant at) const;
     Group group(const std::string& id) const {
         return groups_.contains(id) ? groups_.at(id) : Group();
     }
@@ -136,6 +140,13 @@ public:
     }
 
 private:
+    /// The time from the creation of a partition to the deletion of its topic.
+    struct Existence {
+        std::string topic_id;
+        TimeSpan span;
+    };
+
+    void note_existence(const std::string& partition, std::string_view topic_id);
     Partition* find(const sim::Event& event, std::string_view topic_id);
     void on(const model::BecameLeader& fact, const sim::Event& event, sim::ProcessId process);
     void on_view(const model::PartitionChanged& fact, const sim::Event& event);
@@ -152,6 +163,7 @@ private:
     const RunState& run_;
     const FaultTimes& faults_;
     std::map<sim::NameId, Partition> partitions_;
+    std::map<std::string, std::vector<Existence>, std::less<>> existences_;  // By partition.
     std::set<sim::ProcessId> controllers_;
     std::set<sim::ProcessId> ensemble_leaders_;
     /// The processes that became the active controller, by time.

@@ -93,6 +93,10 @@ void SufficientCauses::check(const Stall& stall, const Allowance& allowance,
     const sim::Duration usual = allowance.time_for(0);
     if (allowance.longest_excess(span).length() <= usual) return;
     if (stall.is_of_reader) span.from = start_of_reading(stall, evidence_);
+    // Nobody can use a partition before the operator has created it.
+    const sim::Instant created = last_absence(stall.wait, evidence_.outages).to;
+    if (created <= span.to && evidence_.faults.period_of(created) != FaultPeriod::kBefore)
+        span.from = std::max(span.from, created);
     const TimeSpan excess = allowance.longest_excess(span);
     const sim::Duration busy =
         stall.is_of_reader ? time_of_processing(stall, excess, evidence_) : sim::Duration::zero();

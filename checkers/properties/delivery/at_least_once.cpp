@@ -49,15 +49,16 @@ struct MissingSends {
     /// Records in partitions that the final check did not read to the end.
     std::int64_t unchecked = 0;
     std::string why_unchecked = {};  // The reason why the first such record could not be checked.
-    std::int64_t behind = 0;         // Records that a running consumer has not received yet.
     std::int64_t for_consumers = 0;  // Records that consumers without a group had to read.
     std::int64_t passed = 0;         // Records that consumers without a group skipped.
     /// Records that retention deleted before a consumer without a group read them.
     std::int64_t expired = 0;
-    const ReadSpan* late = nullptr;
+    std::vector<Violation> stalls = {};
 };
 
 Violation violation_of(const Missing& missing, const RunState& run);
+Violation stall_of_consumer(const ReadSpan& span, Range offsets, std::int64_t records,
+                            const RunState& run);
 
 class MissingSearch {
 public:
@@ -154,16 +155,20 @@ private:
         for (const Delivery& delivery : read_span.deliveries)
             given.set(delivery.offset, delivery.send);
         look_at_jumps(read_span, begin, given);
+        Range unreached;
+        std::int64_t behind = 0;
         for_each_due(read_span, begin, INT64_MAX, [&](std::int64_t offset, const OffsetRow& row) {
             found_.for_consumers += 1;
             if (given.find(offset)) return;
             if (offset < end) {
                 miss(read_span, offset, row);
             } else {
-                found_.behind += 1;
-                found_.late = &read_span;
+                unreached = {behind == 0 ? offset : unreached.begin, offset + 1};
+                behind += 1;
             }
         });
+        if (behind > 0)
+            found_.stalls.push_back(stall_of_consumer(read_span, unreached, behind, run_));
     }
 
     /// Returns the offset up to which a consumer has read. After a truncation, the consumer reads
@@ -377,20 +382,22 @@ Violation violation_of(const Missing& missing, const RunState& run) {
     return violation;
 }
 
-Violation doubt_about_late_consumer(const MissingSends& missing, const Ledger& ledger) {
-    const auto describe = [&ledger, late = missing.late,
-                           behind = missing.behind](PropertyVerdict& verdict) {
+Violation stall_of_consumer(const ReadSpan& span, Range offsets, std::int64_t records,
+                            const RunState& run) {
+    const Scope scope{.partition = run.ledger().partition_name(span.partition),
+                      .offsets = offsets,
+                      .client = run.ledger().read_spans().reader_name(span.reader)};
+    const auto describe = [scope](PropertyVerdict& verdict) {
         verdict.summary = fmt::format("{} had not reached the end of {} when the run ended",
-                                      ledger.read_spans().reader_name(late->reader),
-                                      ledger.partition_name(late->partition));
+                                      scope.client, scope.partition);
         verdict.expected = "all that the final read found";
-        verdict.observed = fmt::format("{} records were still to be delivered", behind);
+        verdict.observed = fmt::format("{} records were still to be delivered", verdict.cases);
     };
-    return {.anomaly = Anomaly::kPollSkip,
-            .scope = {},
-            .at = kNoEvent,
+    return {.anomaly = Anomaly::kConsumerBehind,
+            .scope = scope,
+            .at = run.last_event(),
             .describe = describe,
-            .cases = missing.behind};
+            .cases = records};
 }
 
 }  // namespace
@@ -409,8 +416,7 @@ void add_missing_sends(Findings& findings, const RunState& run) {
     if (missing.unchecked > 0) {
         findings.doubts.push_back(unchecked_records(missing.unchecked, missing.why_unchecked));
     }
-    if (missing.behind > 0)
-        findings.doubts.push_back(doubt_about_late_consumer(missing, run.ledger()));
+    findings.stalls = missing.stalls;
 }
 
 Findings check_at_least_once(const RunState& run, const GroupDelivery& groups) {

@@ -107,8 +107,8 @@ bool starts_at_inherited_position(const GroupPartition& history, const Ledger& l
 /// Finds the partitions that a group got only after it had started to read. With
 /// auto.offset.reset=latest, the group reads such a partition from the log end and can miss
 /// records. To detect these records later, we set the partition's `due_since` to the event at which
-/// the group started to read. With auto.offset.reset=earliest, all records are due if the group
-/// started at a position from a deleted topic.
+/// the group started to read. All records are due if the group started at a position from a deleted
+/// topic.
 void note_late_partitions(std::vector<GroupPartition>& histories, const RunState& run) {
     // For each group, the stretch (period of continuous reading) that started first.
     std::map<std::uint32_t, const Stretch*> starts;
@@ -128,8 +128,7 @@ void note_late_partitions(std::vector<GroupPartition>& histories, const RunState
             consumer && !consumer->from_earliest && first.set_by() == model::PositionReason::kReset;
         if (is_at_end && first.read_span->generation != start.read_span->generation)
             history.due_since = start.began;
-        if (consumer && consumer->from_earliest && !consumer->is_real &&
-            starts_at_inherited_position(history, run.ledger()))
+        if (consumer && !consumer->is_real && starts_at_inherited_position(history, run.ledger()))
             history.due_since = kNoEvent;
     }
 }
@@ -227,7 +226,8 @@ void GroupDelivery::analyse(const RunState& run) const {
 
 GroupDelivery::Part GroupDelivery::analyse(GroupPartition& history, const RunState& run) const {
     Part part{.group = ledger_.group_name(history.group),
-              .partition = ledger_.partition_name(history.partition)};
+              .partition = ledger_.partition_name(history.partition),
+              .number = history.partition};
     part.pipeline = run.setup().pipeline(part.group);
     history.reads_committed = reads_committed(run.setup(), part.group);
     if (part.pipeline) take_results(history, ledger_);
@@ -287,6 +287,7 @@ void GroupDelivery::add_unread(const RunState& run) const {
                 const std::uint32_t number = ledger_.find_partition(part.partition);
                 if (number == kNoNumber || number >= ledger_.record_index().partitions()) continue;
                 if (!known.emplace(part.group, part.partition).second) continue;
+                part.number = number;
                 std::int64_t& unread =
                     consumer.from_earliest ? part.skips.behind : part.skips.before_start;
                 ledger_.record_index().offsets(number).for_each(

@@ -35,6 +35,7 @@ public:
     struct Part {
         std::string group;
         std::string partition;
+        std::uint32_t number = state::kNoNumber;  // The number of the partition in the ledger.
         Repeats repeats = {};
         Skips skips = {};
         /// Null if the group does not belong to a pipeline. For a pipeline, we count committed
@@ -85,9 +86,8 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
                                   const state::Ledger& ledger, const PromiseOfIncident& promise_of);
 
 Violation violation_of(const Incident& incident, const RunState& run);
-/// Returns a doubt (an undecided result) for the records in `part` that the group has not processed
-/// yet.
-Violation doubt_about(const GroupDelivery::Part& part);
+/// Returns an entry of Findings::stalls for the records that the group has not processed yet.
+Violation stall_of(const GroupDelivery::Part& part, const RunState& run);
 
 /// Adds violations for the records that groups skipped or repeated. `anomaly` selects which of the
 /// two cases is checked.

@@ -96,7 +96,7 @@ Violation violation_of(const Incident& incident, const RunState& run) {
             .own_cause = std::move(own_cause)};
 }
 
-Violation doubt_about(const GroupDelivery::Part& part) {
+Violation stall_of(const GroupDelivery::Part& part, const RunState& run) {
     const auto describe = [&part](PropertyVerdict& verdict) {
         verdict.summary =
             fmt::format("{} {} had not reached the end of {} when the run ended",
@@ -106,9 +106,13 @@ Violation doubt_about(const GroupDelivery::Part& part) {
         verdict.observed = fmt::format("{} {} were still to be processed", verdict.cases,
                                        part.pipeline ? "inputs" : "records");
     };
-    return {.anomaly = Anomaly::kSkippedProcessing,
-            .scope = {.partition = part.partition, .group = part.group},
-            .at = state::kNoEvent,
+    const std::int64_t from = part.skips.behind_from;
+    return {.anomaly = Anomaly::kConsumerBehind,
+            .scope = {.partition = part.partition,
+                      .offsets = {from, from + part.skips.behind},
+                      .client = part.owner,
+                      .group = part.group},
+            .at = run.last_event(),
             .describe = describe,
             .cases = part.skips.behind};
 }
@@ -128,7 +132,7 @@ void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery&
             findings.violations.push_back(violation_of(each, run));
         }
         if (!repeated && part.is_stalled() && run.has_running_member(part.group)) {
-            findings.doubts.push_back(doubt_about(part));
+            findings.stalls.push_back(stall_of(part, run));
         }
     }
 }

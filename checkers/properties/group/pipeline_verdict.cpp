@@ -97,7 +97,7 @@ void check_pipelines(Findings& findings, const GroupDelivery& delivery, const Ru
         if (part.wrong_folds.first && !has_incident)
             wrong_results.push_back(wrong_result_of(part, ledger));
         if (part.is_stalled() && run.has_running_member(part.group)) {
-            findings.doubts.push_back(doubt_about(part));
+            findings.stalls.push_back(stall_of(part, run));
         }
     }
     std::ranges::move(wrong_results, std::back_inserter(findings.violations));

@@ -209,16 +209,11 @@ void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const
         if (!run.has_running_member(part.group)) continue;
         findings.exposure["positions"] += 1;
         if (!part.is_stalled()) continue;
-        const std::int64_t from = part.skips.behind_from;
-        findings.violations.push_back({.anomaly = Anomaly::kConsumerBehind,
-                                       .scope = {.partition = part.partition,
-                                                 .offsets = {from, from + part.skips.behind},
-                                                 .client = part.owner,
-                                                 .group = part.group},
-                                       .at = run.last_event(),
-                                       .describe = [this, &part, &run](PropertyVerdict& verdict) {
-                                           explain(part, run, verdict);
-                                       }});
+        Violation& stall = findings.violations.emplace_back(stall_of(part, run));
+        stall.cases = 1;
+        stall.describe = [this, &part, &run](PropertyVerdict& verdict) {
+            explain(part, run, verdict);
+        };
     }
 }
 

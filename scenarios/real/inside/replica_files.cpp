@@ -182,6 +182,13 @@ void withdraw_losses(checkers::Verdict& verdict, const std::vector<FileFindings:
         for (auto& topic : impact.topics)
             topic.lost += topic.topic == checkers::topic_of(each.partition);
     }
+    for (checkers::ReaderAccount& each : verdict.readers) {
+        using enum checkers::RecordClass;
+        const auto* topic = sim::find_by(impact.topics, each.topic, &checkers::TopicImpact::topic);
+        const std::int64_t lost = topic ? std::min(each[kLost], topic->lost) : 0;
+        each[kUnchecked] += each[kLost] - lost;
+        each[kLost] = lost;
+    }
     for (checkers::ImpactTotal& each : impact.impacts) {
         if (each.impact == checkers::Impact::kLost) each.records = impact.lost;
     }

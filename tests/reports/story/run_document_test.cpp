@@ -182,7 +182,7 @@ TEST(RunDocument, a_planted_bug_and_the_notes_are_shown) {
 
 TEST(RunDocument, the_records_of_a_group_are_accounted_for_with_their_causes) {
     const std::string text = output_of(repeating_run(), repeating_events());
-    EXPECT_THAT(text, HasSubstr("Group billing processed 812 records exactly once."));
+    EXPECT_THAT(text, HasSubstr("Group billing processed 815 of 815 acknowledged records."));
     EXPECT_THAT(text, HasSubstr("consumer-1 crashed after it had processed"));
     EXPECT_THAT(text, HasSubstr("consumer-1 crashes."));
 }

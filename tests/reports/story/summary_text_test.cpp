@@ -10,14 +10,28 @@ namespace {
 
 using checkers::GroupAnomaly;
 
-TEST(Accounts, say_what_became_of_the_records_of_a_group) {
-    checkers::GroupSummary billing{.group = "billing", .processed_once = 1};
-    EXPECT_EQ(in_words(billing).text, "group billing processed 1 record exactly once");
-    billing.repeated = 1400;
-    billing.skipped = 1;
-    EXPECT_EQ(in_words(billing).text,
-              "group billing processed 1 record exactly once. 1,400 records were duplicated and 1 "
-              "record was skipped");
+TEST(Accounts, name_each_class_that_is_not_empty) {
+    const checkers::ReaderAccount all{
+        .reader = "g", .acknowledged = 36, .records = {8, 1, 2, 3, 4, 5, 6, 7}};
+    EXPECT_EQ(in_words(all, {}).text,
+              "group g processed 8 of 36 acknowledged records. 2 records were skipped, 3 records "
+              "were lost, 4 records were deleted before it got there, 6 records were not processed "
+              "yet, 7 records were not checked, 5 records were aborted and 1 record was written "
+              "before it started");
+}
+
+TEST(Accounts, say_exactly_once_only_if_the_reader_got_nothing_wrong) {
+    const checkers::ReaderAccount clean{.reader = "g", .acknowledged = 1, .records = {1}};
+    EXPECT_EQ(in_words(clean, {}).text, "group g processed 1 record exactly once");
+    EXPECT_EQ(in_words(clean, {.group = "g", .skipped = 1}).text,
+              "group g processed 1 of 1 acknowledged record");
+    for (const auto count :
+         {&checkers::ReaderAccount::repeated, &checkers::ReaderAccount::aborted_reads}) {
+        checkers::ReaderAccount wrong = clean;
+        wrong.*count = 1;
+        EXPECT_TRUE(in_words(wrong, {}).text.starts_with(
+            "group g processed 1 of 1 acknowledged record. 1 record was"));
+    }
 }
 
 TEST(Accounts, a_slow_group_has_the_time_that_it_needs_and_both_rates) {
@@ -25,15 +39,19 @@ TEST(Accounts, a_slow_group_has_the_time_that_it_needs_and_both_rates) {
                                 .backlog = {.needs = sim::Duration::seconds(75),
                                             .written_per_second = 10.2,
                                             .processed_per_second = 0.5}};
-    EXPECT_TRUE(in_words(slow).text.ends_with(
-        "slow, not stuck: it needs 75 s more. It processes 0.5 records a second, while 10 are "
-        "written"));
+    EXPECT_TRUE(in_words({.reader = "g"}, slow)
+                    .text.ends_with("slow, not stuck: it needs 75 s more. It processes 0.5 records "
+                                    "a second, while 10 are "
+                                    "written"));
     slow.backlog.retention = "retention.ms=90000";
     slow.backlog.retention_after = sim::Duration::seconds(95);
-    EXPECT_TRUE(in_words(slow).text.ends_with(
-        "before retention.ms=90000 deletes any record, unless this load lasts for 95 s"));
+    EXPECT_TRUE(
+        in_words({.reader = "g"}, slow)
+            .text.ends_with(
+                "before retention.ms=90000 deletes any record, unless this load lasts for 95 s"));
     slow.backlog.is_overtaken = true;
-    EXPECT_TRUE(in_words(slow).text.ends_with("retention.ms=90000 would delete records first"));
+    EXPECT_TRUE(in_words({.reader = "g"}, slow)
+                    .text.ends_with("retention.ms=90000 would delete records first"));
 }
 
 TEST(Accounts, say_what_became_of_the_inputs_of_a_pipeline) {

@@ -208,7 +208,7 @@ class Causes(unittest.TestCase):
             at = "100ms"
             revoke = { user = "client", allow = ["Write"], topic = "orders" }"""))
 
-    def test_the_refusal_of_a_group_is_the_reason_that_it_is_undecided(self):
+    def test_the_refusal_of_a_group_is_the_reason_that_it_is_stuck(self):
         self.assertRegex(self.said("""
             consumer = [{ user = "shop", topics = ["orders"], group = "g" }]
             [security]
@@ -216,7 +216,7 @@ class Causes(unittest.TestCase):
             authorizer = true
             user = [{ name = "shop" }]
             acl = [{ user = "shop", allow = ["Read"], topic = "orders" }]"""),
-            r"when the run ended; \S+ has no access: User:shop was denied Describe on Group:g")
+            r"^STUCK: group g .* has no access: User:shop was denied Describe on Group:g")
 
     def test_a_recovery_that_had_less_time_than_a_session_names_the_setting(self):
         for zookeepers, key in ((0, "broker.session.timeout.ms=9000"),

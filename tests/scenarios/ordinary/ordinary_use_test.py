@@ -53,6 +53,40 @@ class OrdinaryTest(unittest.TestCase):
         return json.loads(said)["events"]
 
 
+class Headlines(OrdinaryTest):
+    def output(self, exit_code: int, name: str, *options: str) -> str:
+        said = self.assize(exit_code, "run", INPUTS / f"{name}.toml", *options).stdout
+        return " ".join(said.split())
+
+    def test_a_running_group_that_misses_the_start_of_a_new_topic_has_skipped_records(self):
+        said = self.output(VIOLATED, "topic_made_again", "--strict")
+        self.assertRegex(said, "^SKIPPED: 27 of ")
+        self.assertIn("58 records were written before it started", said)
+        self.assertNotIn("exactly once", said)
+
+    def test_a_producer_may_wait_for_its_topic(self):
+        self.assertRegex(self.output(HELD, "topic_comes_late"),
+                         "writes stopped for 68 s Topic t did not exist")
+
+    def test_a_growing_lag_is_no_plain_pass(self):
+        self.assertRegex(self.output(HELD, "slow_group"),
+                         r"^NO DATA LOST, BUT group g fell 35\d of 427 records \(8\d s\) behind")
+
+    def test_a_group_that_leaves_permanently_is_no_plain_pass(self):
+        said = self.output(HELD, "slow_group", "--set=consumer.0.processing=0s",
+                           "--set=consumer.0.leaves=5s")
+        self.assertRegex(said, r"^NO DATA LOST, BUT .*group g was still \d+ of 427 records behind")
+
+    def test_a_stall_with_a_known_cause_is_decided(self):
+        self.assertRegex(self.output(HELD, "poison"), "^STUCK: consumer-1 is in a restart loop")
+
+    def test_a_restart_loop_is_named_instead_of_its_symptoms(self):
+        self.assertRegex(self.output(HELD, "probe"), "^STUCK: broker-3 is in a restart loop")
+
+    def test_a_large_record_meets_the_limits_of_kafka(self):
+        self.assertRegex(self.output(HELD, "large_record"), "^REJECTED: .*max.request.size")
+
+
 class Placement(OrdinaryTest):
     def sets_of_brokers(self, *settings: str) -> int:
         self.verdict(HELD, INPUTS / "placement.toml", *settings)

@@ -74,6 +74,11 @@ void add_recovery(const Outcome& outcome, RunHarm& run) {
         // remaining records are unchecked.
         if (run.has(Harm::kLost)) run.why_unchecked = failure->summary;
     }
+    // A consumer can be stuck without a long outage, for example if it repeats the same records.
+    const std::string catches_up(to_string(checkers::Property::kConsumersCatchUp));
+    const auto* stall = sim::find_by(outcome.failures, catches_up, &Failure::property);
+    if (stall && !run.has(Harm::kReadOutage))
+        run.columns[Harm::kReadOutage] = {.cause = stall->summary, .property = catches_up};
     for (const Failure& doubt : outcome.doubts) {
         if (doubt.property == recovers ||
             doubt.property == to_string(checkers::Property::kAckedSurvives)) {
@@ -148,9 +153,9 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
 
     const checkers::RunImpact& impact = outcome.run_impact;
     add_record_harm(outcome, run);
-    add_recovery(outcome, run);
     run.columns[Harm::kWriteOutage] = outage_column(impact.longest_write_outage, "write to");
     run.columns[Harm::kReadOutage] = outage_column(impact.longest_read_outage, "read");
+    add_recovery(outcome, run);
     for (const Failure& each : outcome.failures)
         run.violations.insert(each.property + " " + each.caveat);
     run.sent = impact.sent;

@@ -107,13 +107,15 @@ TEST(GroupDelivery, a_start_at_the_offset_of_a_deleted_topic_skips_the_earlier_r
     using enum PositionReason;
     EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 3), "violated offset-of-deleted-topic");
     EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 2), "violated offset-of-deleted-topic");
+    EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 3, false),
+              "violated offset-of-deleted-topic")
+        << "with auto.offset.reset=latest";
 }
 
 TEST(GroupDelivery, a_chosen_start_in_a_recreated_topic_skips_nothing) {
     using enum PositionReason;
     EXPECT_EQ(status_of_start_in_new_topic(3, kSeek, 3), "held*");
     EXPECT_EQ(status_of_start_in_new_topic(4, kCommitted, 4), "held*") << "no member committed 4";
-    EXPECT_EQ(status_of_start_in_new_topic(3, kCommitted, 3, false), "held*");
 }
 
 TEST(GroupDelivery, a_group_that_began_at_the_end_has_no_claim_to_earlier_records) {

@@ -1,0 +1,27 @@
+#include "checkers/core/reader_account.h"
+
+namespace assize::checkers {
+
+std::string name_of_reader(const ReaderAccount& account) {
+    if (account.kind == ReaderKind::kConsumer) return account.reader;
+    return std::string(to_string(account.kind)) + " " + account.reader;
+}
+
+std::vector<ReaderAccount> sum_over_topics(const std::vector<ReaderAccount>& accounts) {
+    std::vector<ReaderAccount> sums;
+    for (const ReaderAccount& each : accounts) {
+        if (sums.empty() || sums.back().kind != each.kind || sums.back().reader != each.reader)
+            sums.push_back({.kind = each.kind, .reader = each.reader});
+        ReaderAccount& sum = sums.back();
+        sum.acknowledged += each.acknowledged;
+        for (std::size_t i = 0; i < kRecordClasses; ++i) sum.records[i] += each.records[i];
+        sum.repeated += each.repeated;
+        sum.aborted_reads += each.aborted_reads;
+        if (each.longest_delay <= sum.longest_delay) continue;
+        sum.longest_delay = each.longest_delay;
+        sum.lag = each.lag;
+    }
+    return sums;
+}
+
+}  // namespace assize::checkers

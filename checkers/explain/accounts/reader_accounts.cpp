@@ -1,0 +1,151 @@
+#include "checkers/explain/accounts/reader_accounts.h"
+
+#include <algorithm>
+#include <map>
+#include <string_view>
+
+#include "checkers/explain/accounts/reader_history.h"
+#include "checkers/explain/accounts/record_classes.h"
+#include "checkers/properties/ledger_property.h"
+#include "checkers/state/transaction_outcomes.h"
+
+namespace assize::checkers {
+
+namespace {
+
+/// Makes the accounts of one reader.
+class AccountsOfReader {
+public:
+    AccountsOfReader(const ReaderHistory& reader, const RunState& run, const RunTimes& times)
+        : reader_(reader), ledger_(run.ledger()), times_(times) {
+        for (const std::string& topic : reader.topics)
+            topics_.emplace(topic, Topic{{reader.kind, reader.name, topic}});
+        for (std::uint32_t producer = 0; producer < ledger_.sends().producers(); ++producer)
+            marks_.emplace_back(ledger_.sends().of(producer).size());
+    }
+
+    std::vector<ReaderAccount> count(const UnprocessedRecords& unprocessed) {
+        for_each_processing([&](state::SendRef send, sim::EventId event, bool has_effect) {
+            on_processed(send, event, has_effect);
+        });
+        for_each_processing([&](state::SendRef send, sim::EventId event, bool) {
+            const Topic* topic = topic_if_acknowledged(ledger_.sends().at(send));
+            if (topic && event < topic->delay_began) mark_of(send).precedes_delay = true;
+        });
+        ledger_.sends().for_each([&](state::SendRef send) { classify(send, unprocessed); });
+        std::vector<ReaderAccount> accounts;
+        for (const auto& [name, topic] : topics_) accounts.push_back(topic.account);
+        return accounts;
+    }
+
+private:
+    struct Topic {
+        ReaderAccount account;
+        sim::EventId delay_began = state::kNoEvent;  // The start of the account's longest delay.
+    };
+    struct Mark {
+        bool is_processed : 1 = false;
+        bool is_repeated : 1 = false;
+        bool precedes_delay : 1 = false;  // The record was processed before Topic::delay_began.
+    };
+
+    /// Calls visit(send, event, has_effect). A pipeline has processed an input once for each
+    /// committed result. If it drops the input instead, that has no effect that could be repeated.
+    template <class Visit>
+    void for_each_processing(Visit visit) const {
+        const auto visit_all = [&](const auto& records) {
+            for (const auto& each : records) {
+                if (each.send.known())
+                    visit(each.send, each.event, reader_.kind != ReaderKind::kPipeline);
+            }
+        };
+        for (const state::ReadSpan* span : reader_.spans) {
+            reader_.kind == ReaderKind::kConsumer ? visit_all(span->deliveries)
+                                                  : visit_all(span->processed);
+            for (const state::Transformation& each : span->transformed) {
+                if (!each.input.known()) continue;
+                const state::SendRef result = result_of(ledger_, *span, each);
+                for (auto copies = committed_copies(ledger_, result); copies > 0; --copies)
+                    visit(each.input, each.event, true);
+            }
+        }
+    }
+
+    void on_processed(state::SendRef ref, sim::EventId event, bool has_effect) {
+        Mark& mark = mark_of(ref);
+        if (mark.is_processed) {
+            mark.is_repeated |= has_effect;
+            return;
+        }
+        mark.is_processed = true;
+        const state::Send send = ledger_.sends().at(ref);
+        Topic* topic = topic_if_acknowledged(send);
+        if (!topic) return;
+        const sim::EventId due = due_event(send);
+        const sim::Duration delay = times_.of(event) - times_.of(due);
+        if (delay <= topic->account.longest_delay) return;
+        topic->account.longest_delay = delay;
+        topic->delay_began = due;
+    }
+
+    void classify(state::SendRef ref, const UnprocessedRecords& unprocessed) {
+        const state::Send send = ledger_.sends().at(ref);
+        Topic* topic = topic_if_acknowledged(send);
+        if (!topic) return;
+        const Mark mark = mark_of(ref);
+        const RecordClass found =
+            mark.is_processed ? RecordClass::kProcessed : unprocessed.class_of(ref);
+        ReaderAccount& account = topic->account;
+        account.acknowledged += 1;
+        account[found] += 1;
+        account.repeated += mark.is_repeated;
+        account.aborted_reads += mark.is_processed && is_aborted(ref, send);
+        if (mark.is_processed ? !mark.precedes_delay : found == RecordClass::kPending)
+            account.lag += due_event(send) <= topic->delay_began;
+    }
+
+    /// Returns true if the log or the producer considers the record's transaction aborted.
+    bool is_aborted(state::SendRef ref, const state::Send& send) const {
+        if (send.transaction == state::kNoNumber) return false;
+        return fate_of_send(ledger_, ref) == state::TransactionFate::kAborted ||
+               ledger_.transactions().all()[send.transaction].is_told(
+                   state::Transaction::End::kAbort);
+    }
+
+    /// Returns the event from which the reader could have processed an acknowledged record.
+    sim::EventId due_event(const state::Send& send) const {
+        const sim::EventId due = std::max(send.ended, reader_.started);
+        if (!reader_.reads_committed || send.transaction == state::kNoNumber) return due;
+        return std::max(due, ledger_.transactions().all()[send.transaction].ended);
+    }
+
+    /// Returns null if the send was not acknowledged, or if the reader does not read its topic.
+    Topic* topic_if_acknowledged(const state::Send& send) {
+        if (!send.ok() || !send.invoked_at_all()) return nullptr;
+        const auto found = topics_.find(ledger_.word(send.topic));
+        return found == topics_.end() ? nullptr : &found->second;
+    }
+
+    Mark& mark_of(state::SendRef send) { return marks_[send.producer][send.number]; }
+
+    const ReaderHistory& reader_;
+    const state::Ledger& ledger_;
+    const RunTimes& times_;
+    std::map<std::string_view, Topic> topics_;
+    std::vector<std::vector<Mark>> marks_;  // By producer and by the number of the send.
+};
+
+}  // namespace
+
+std::vector<ReaderAccount> reader_accounts(const RunState& run, const RunTimes& times,
+                                           const GroupDelivery& groups) {
+    std::vector<ReaderAccount> all;
+    for (const ReaderHistory& reader : reader_histories(run, times)) {
+        const UnprocessedRecords unprocessed(reader, run, groups.parts(run));
+        for (const ReaderAccount& each : AccountsOfReader(reader, run, times).count(unprocessed))
+            all.push_back(each);
+    }
+    return all;
+}
+
+}  // namespace assize::checkers

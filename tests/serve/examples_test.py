@@ -9,9 +9,10 @@ import unittest
 from serving import DEBIAN_PYTHON, EXAMPLES, ServeTest, own_count, property_of
 
 CRASH = 'crash = "app"\nfor = "200ms"\n'
-# The broker never sees these requests, and the client waits for its timeouts.
+# The broker never sees these requests, and the client waits for its timeouts. librdkafka looks for
+# expired records once a second, so its timeout of 1 s can take 2 s.
 LOST_PRODUCE = ('when = { request = "Produce", nth = 10 }\n'
-                'message = { api = "Produce", fate = "drop" }\nfor = "1500ms"\n')
+                'message = { api = "Produce", fate = "drop" }\nfor = "2500ms"\n')
 
 
 class Examples(ServeTest):

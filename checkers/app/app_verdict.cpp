@@ -261,6 +261,9 @@ void check_application(const AppSetup& setup, const AppHistory& history, Checker
     for (Comparison& each : found) outside.deliveries.push_back(std::move(each.summary));
     if (auto check = missing_check(traffic, all))
         outside.missing_checks.push_back(std::move(*check));
+    // An application that reports accepted records relies on their check.
+    if (!history.accepted().empty() && !has_delivery_of_accepted(all))
+        outside.unknowns.emplace_back("the accepted records were not found in a single topic");
     outside.unproven = unproven_guarantees(traffic, outside.findings);
     check_client_protocol(traffic, derived, cluster, outside);
     if (history.damaged_lines() > 0)

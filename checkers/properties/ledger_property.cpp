@@ -147,6 +147,14 @@ sim::EventId last_change_of(SendRef send, const RunState& run) {
     return last;
 }
 
+sim::EventId loss_of(const Ledger& ledger, state::SendRef send,
+                     const state::RecordLocation& location) {
+    const sim::EventId removed = removal_of(ledger, location);
+    const Leadership* election =
+        ledger.logs().loss_before_deletion(location.written, location.offset);
+    return election ? std::max({election->event, removed, ledger.sends().at(send).ended}) : removed;
+}
+
 std::optional<std::int32_t> epoch_of(const Ledger& ledger, std::uint32_t written) {
     if (written == state::kNoNumber) return std::nullopt;
     return ledger.logs().written()[written].leader_epoch;

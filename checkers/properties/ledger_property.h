@@ -136,6 +136,11 @@ state::SendRef result_of(const state::Ledger& ledger, const state::ReadSpan& rea
 /// election of a leader that did not have the record. Returns kNoEvent if the event is unknown.
 sim::EventId removal_of(const state::Ledger& ledger, const state::RecordLocation& location);
 
+/// Like removal_of(), for an acknowledged record. A divergent replica can acknowledge a record long
+/// after an election has dropped it, and the loss occurs only then.
+sim::EventId loss_of(const state::Ledger& ledger, state::SendRef send,
+                     const state::RecordLocation& location);
+
 /// Returns the last event that changed whether readers can receive a send. This event is the
 /// append, the removal, or the transaction marker. Returns kNoEvent if there was no such event.
 sim::EventId last_change_of(state::SendRef send, const RunState& run);

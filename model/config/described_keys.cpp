@@ -159,7 +159,11 @@ std::vector<DescribedKey> describe_all_brokers(const Settings& of_all) {
 }
 
 std::vector<DescribedKey> describe_topic(const Settings& own, const BrokerSettings& broker) {
-    return describe_all(Scope::kTopic, own, Source::kTopic, broker);
+    std::vector<DescribedKey> keys = describe_all(Scope::kTopic, own, Source::kTopic, broker);
+    std::erase_if(keys, [&](const DescribedKey& key) {
+        return key.facts && !find_key(broker.release, Scope::kTopic, key.name);
+    });
+    return keys;
 }
 
 namespace {

@@ -113,6 +113,12 @@ constexpr OnlyIn kOnlyIn[] = {
      "only a cluster with ZooKeeper can store offsets there"},
 };
 
+/// The topic settings that Kafka 3.9 does not have.
+/// Departs: internal.segment.bytes is also new, but the plans of both releases use it.
+constexpr std::string_view kTopicKeysSince4[] = {"errors.deadletterqueue.group.enable",
+                                                 "max.decompressed.message.bytes",
+                                                 "remote.copy.lag.bytes", "remote.copy.lag.ms"};
+
 /// The highest level of each feature that describes Kafka 3.9 with ZooKeeper.
 struct HighestLevel {
     std::string_view feature;
@@ -150,6 +156,9 @@ bool has_api(Release release, ApiKey api) {
 const KeyFacts* find_key(Release release, Scope scope, std::string_view name) {
     const KeyFacts* key = find_key(scope, name);
     if (key && key->is_of_plugin) return nullptr;
+    if (release == Release::k3_9 && scope == Scope::kTopic &&
+        std::ranges::count(kTopicKeysSince4, name) > 0)
+        return nullptr;
     return key && key->needs_zookeeper && release == Release::k4_4 ? nullptr : key;
 }
 

@@ -71,6 +71,10 @@ Decision<void> check_topic_settings(const MetadataImage& image, const config::Br
                                     const Settings& settings) {
     const auto valid = config::canonical_settings(file.release, Scope::kTopic, settings);
     if (!valid) return refuse(ErrorCode::kInvalidConfig, valid.error().message);
+    for (const auto& [name, value] : settings) {
+        if (!config::find_key(file.release, Scope::kTopic, name))
+            return refuse(ErrorCode::kInvalidConfig, "Unknown topic config name: " + name);
+    }
     const auto defaults = config::topic_defaults(broker_config(image, file));
     const auto parsed = config::parse_onto(defaults, settings);
     if (!parsed) return refuse(ErrorCode::kInvalidConfig, parsed.error().message);

@@ -15,7 +15,7 @@ from serving import ServeTest, assize, property_of
 
 PRODUCE, OFFSET_FETCH, FIND_COORDINATOR, CREATE_TOPICS = 0, 9, 10, 19
 INIT_PRODUCER_ID, ADD_PARTITIONS, END_TXN, ALTER_CONFIGS = 22, 24, 26, 33
-ALTER_QUOTAS, ALTER_SCRAM, CONSUMER_GROUP_DESCRIBE = 49, 51, 69
+ALTER_LOG_DIRS, ALTER_QUOTAS, ALTER_SCRAM, CONSUMER_GROUP_DESCRIBE = 34, 49, 51, 69
 NOT_LEADER, LOADING, NO_COORDINATOR, LARGER_THAN_SEGMENT = 6, 14, 15, 18
 UNKNOWN_TOPIC, INVALID_CONFIG, CONCURRENT_TRANSACTIONS = 3, 40, 51
 ONE_BROKER = "--set", "cluster.brokers=1"
@@ -143,6 +143,12 @@ class Releases(EverydayTest):
         self.assertEqual(write(client, b"t", bytes(300)), LARGER_THAN_SEGMENT)
         self.server.stop()
 
+    def test_kafka_3_9_rejects_the_topic_settings_of_later_releases(self):
+        later = {"max.decompressed.message.bytes": 1000}
+        self.assertEqual(create(self.connect(*ONE_BROKER), b"t", later), 0)
+        self.assertEqual(create(self.connect(*ZOOKEEPER), b"t", later), INVALID_CONFIG)
+        self.server.stop()
+
     def test_the_ranges_in_a_scenario_follow_its_release(self):
         path = self.folder / "ranges.toml"
         for table, key, value, valid_with in [
@@ -163,6 +169,8 @@ class Releases(EverydayTest):
         client = self.connect(*ZOOKEEPER)
         old = array(b"\2" + text(b"t") + settings({"message.downconversion.enable": "false"}))
         cases = {
+            "moves between log directories":
+                lambda: client.ask(request(ALTER_LOG_DIRS, 1, array(text(b"/b") + array()))),
             "client quotas": lambda: client.ask(request(ALTER_QUOTAS, 0, array() + b"\0")),
             "SCRAM credentials": lambda: client.ask(request(ALTER_SCRAM, 0, b"\0\1\1\0")),
             "the setting message.format.version":
@@ -175,7 +183,7 @@ class Releases(EverydayTest):
         self.assertEqual(create(client, b"t"), 0)
         verdict = self.server.stop(2)
         for feature in cases:
-            sentence = f"does not support {feature}, although Kafka 3.9 does"
+            sentence = f"does not support {feature}, although Kafka does"
             self.assertIn(sentence, self.server.said)
             self.assertIn(sentence, property_of(verdict, "client.understood")["observed"])
         self.assert_replays(self.server, verdict)

@@ -30,6 +30,7 @@ std::int64_t largest_futile_transaction(const Observation& seen, const std::stri
 }
 
 void observe_processing_exceeds_transaction_timeout(Observation& seen) {
+    if (!seen.wants(kStuckGroup)) return;
     for (const ProducerSetup& worker : seen.setup().producers) {
         const ConsumerSetup* consumer = seen.setup().consumer(worker.name);
         if (!consumer || !consumer->membership) continue;

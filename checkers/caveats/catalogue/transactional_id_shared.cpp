@@ -35,8 +35,9 @@ std::optional<std::string> rival_of(const Observation& seen, const ProducerSetup
 }
 
 void observe_transactional_id_shared(Observation& seen) {
-    if (!seen.run().healing().began) return;
+    if (!seen.wants(kStuckGroup) || !seen.run().healing().began) return;
     for (const ProducerSetup& worker : seen.setup().producers) {
+        if (worker.transactional_id.empty()) continue;
         const auto rival = rival_of(seen, worker);
         if (!rival) continue;
         const std::string why = fmt::format(

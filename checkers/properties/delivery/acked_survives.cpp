@@ -340,13 +340,13 @@ Violation AckedSurvives::violation_of(const Lost& lost, const RunState& run) con
     scope.partition = partition;
     scope.leader_epochs = Range::of(acked.append.leader_epoch.value());
     scope.client = trace_.name(acked.producer);
-    // A divergent replica can acknowledge a record long after an election has dropped it.
-    const sim::EventId removed =
-        lost.read ? removal_of(ledger_, location) : std::max(lost.election, acked.event);
+    const sim::EventId removed = loss_of(ledger_, acked.ref, location);
     return {
         .anomaly = Anomaly::kLostWrite,
         .scope = scope,
-        .at = removed != state::kNoEvent ? removed : lost.read->event,
+        .at = removed != state::kNoEvent ? removed
+              : lost.read                ? lost.read->event
+                                         : lost.election,
         .describe = [this, lost, &run](PropertyVerdict& verdict) { explain(lost, run, verdict); },
         .producer = scope.client,
         .acks = static_cast<std::int8_t>(acked.acks)};

@@ -358,12 +358,10 @@ Violation violation_of(const Missing& missing, const RunState& run) {
     Violation violation{
         .anomaly = Anomaly::kLostWrite,
         .scope = scope_of(ledger, missing.send, location),
-        .at = removal_of(ledger, location),
+        .at = loss_of(ledger, missing.send, location),
         .describe = [&ledger,
                      missing](PropertyVerdict& verdict) { tell(verdict, ledger, missing); },
         .producer = producer_of(ledger, missing.send)};
-    if (ledger.logs().loss_before_deletion(location.written, location.offset))
-        violation.at = std::max(violation.at, ledger.sends().at(missing.send).ended);
     if (missing.read_span && !missing.read_span->is_final()) {
         violation.anomaly = Anomaly::kPollSkip;
         violation.scope.client = ledger.read_spans().reader_name(missing.read_span->reader);

@@ -256,15 +256,8 @@ void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& requ
         required.expects_loss =
             steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
     // Do not report missing checks for a test. A test has its own assertions, and often has no
-    // scenario file to which a check could be added. But a test that reports accepted
-    // records relies on their check.
-    const auto is_of_accepted = [](const auto& delivery) { return delivery.from.empty(); };
-    if (is_of_test && result.has_verdict() && clients_->evidence().accepted() > 0 &&
-        std::ranges::none_of(outside.deliveries, is_of_accepted)) {
-        outside.unknowns.emplace_back("the accepted records were not found in a single topic");
-    } else if (is_of_test && !plan_.app) {
-        outside.missing_checks.clear();
-    }
+    // scenario file to which a check could be added.
+    if (is_of_test && !plan_.app && outside.unknowns.empty()) outside.missing_checks.clear();
     for (const std::string& each : session_.obstacles()) outside.unknowns.push_back(each);
     if (source_.is_resetting() || options_.command.empty()) return;
     outside.command_failure = session_.command_failure();

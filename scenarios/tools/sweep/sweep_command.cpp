@@ -239,6 +239,14 @@ std::string swept_heading(const Sweep& sweep, const std::string& key) {
 }
 
 /// Returns a document that contains only the overall result of the sweep.
+ExitCode exit_code_of_sweep(const Sweep& sweep) {
+    if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
+    ExitCode worst = ExitCode::kHeld;
+    for (const SweepRun& run : sweep.runs)
+        worst = worse_of(worst, exit_code_of(run.outcome->ending));
+    return worst;
+}
+
 Document swept_answer(const Sweep& sweep) {
     std::size_t failed = 0, lost = 0, affected = 0, open = 0, with_failed_sends = 0;
     for (const SweepRun& run : sweep.runs) {
@@ -255,7 +263,9 @@ Document swept_answer(const Sweep& sweep) {
     };
     if (failed > 0) return {Tone::kBad, "FAILED", runs(failed, "failed")};
     if (affected > 0) {
-        const std::string outcome = open > 0 ? " (the sweep is undecided)" : " (the sweep passes)";
+        const std::string outcome = exit_code_of_sweep(sweep) == ExitCode::kHeld
+                                        ? " (the sweep passes)"
+                                        : " (the sweep is undecided)";
         Document document = lost > 0
                                 ? Document(Tone::kBad, "DATA LOST",
                                            runs(lost, "lost acknowledged records") + outcome)
@@ -398,14 +408,6 @@ sim::Result<void, std::string> write_sweep(const std::filesystem::path& folder,
                                            const Sweep& sweep) {
     TRY(write_whole_file(folder / "sweep.json", sweep_json(sweep, build_info().git_revision)));
     return write_whole_file(folder / "sweep.html", to_html(sweep_document(sweep), "assize sweep"));
-}
-
-ExitCode exit_code_of_sweep(const Sweep& sweep) {
-    if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
-    ExitCode worst = ExitCode::kHeld;
-    for (const SweepRun& run : sweep.runs)
-        worst = worse_of(worst, exit_code_of(run.outcome->ending));
-    return worst;
 }
 
 }  // namespace

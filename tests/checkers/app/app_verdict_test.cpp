@@ -310,6 +310,14 @@ TEST(AppVerdict, a_topic_with_far_fewer_records_than_the_input_is_not_proposed_a
     EXPECT_TRUE(script.judged.missing_checks.empty());
 }
 
+TEST(AppVerdict, accepted_records_that_no_topic_has_leave_the_run_undecided) {
+    AppScript script({});
+    script.accept("x");
+    script.add("invoices", {"a"});
+    script.judge();
+    EXPECT_THAT(script.judged.unknowns, testing::Contains(HasSubstr("the accepted records")));
+}
+
 // --- client.protocol, and the responsible party.
 
 using Told = ProtocolHistory::Told;

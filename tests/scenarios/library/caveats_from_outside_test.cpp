@@ -221,6 +221,17 @@ TEST(CaveatsFromOutside, are_not_recognised_if_one_condition_is_missing) {
     }
 }
 
+TEST(CaveatsFromOutside, do_not_blame_a_shared_transactional_id_for_a_single_fencing) {
+    // The rival leaves at once. The other worker is stuck because its transactions time out.
+    Plan plan = plan_of_caveat("transactional-id-shared");
+    plan.pipelines.back().leaves = {sim::Duration::milliseconds(900)};
+    plan.pipelines.front().producer_config["transaction.timeout.ms"] = "100";
+    plan.cluster.settings["transaction.abort.timed.out.transaction.cleanup.interval.ms"] = "100";
+    const checkers::Verdict verdict = run(plan).verdict;
+    EXPECT_TRUE(names_caveat(verdict, "processing-exceeds-transaction-timeout"));
+    EXPECT_FALSE(names_caveat(verdict, "transactional-id-shared"));
+}
+
 /// Without the elections, the checkers learn of a new leader only from the next change of its ISR.
 TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_the_election_is_seen_afterwards) {
     const Withheld elections{"offset-fetch-below-high-watermark", [](const sim::Event& event) {

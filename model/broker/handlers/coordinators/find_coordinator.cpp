@@ -44,7 +44,7 @@ Coordinator no_coordinator(const std::string& key, ErrorCode error) {
             .host = "",
             .port = -1,
             .error_code = error,
-            .error_message = std::string(to_string(error))};
+            .error_message = ""};
 }
 
 ErrorCode refusal_of_key(const Rights& rights, KeyType type, const std::string& key,

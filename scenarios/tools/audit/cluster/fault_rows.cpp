@@ -401,7 +401,7 @@ constexpr RowKind kRowKinds[] = {
 
 const RowKind& row_kind_of(std::string_view fault) {
     const RowKind* kind = std::ranges::find(kRowKinds, fault, &RowKind::fault);
-    INVARIANT(kind != std::end(kRowKinds), "the fault is that of a row");
+    INVARIANT(kind != std::end(kRowKinds), "a row has this fault");
     return *kind;
 }
 

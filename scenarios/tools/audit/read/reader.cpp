@@ -141,10 +141,10 @@ void Reading::ignore_unread(const InputFile& file, const Yaml& map, std::string_
             ignore_unread(file, each, read, path + ".");
         } else if (const Yaml* found = replication_setting_in(each)) {
             refuse(file.path, found->line,
-                   fmt::format(
-                       "{} seems to configure replication, but its effect is not known; {}", path,
-                       meant.empty() ? "expected such settings where this format has those of Kafka"
-                                     : "did you mean " + meant + "?"));
+                   fmt::format("{} seems to configure replication, but its effect is not known; {}",
+                               path,
+                               meant.empty() ? "expected it among the file's other Kafka settings"
+                                             : "did you mean " + meant + "?"));
         } else if (!meant.empty()) {
             ignore(Note::Weight::kLoss,
                    fmt::format("The key {} is not read; did you mean {}?", path, meant), file.path,

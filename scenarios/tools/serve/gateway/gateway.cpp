@@ -169,8 +169,9 @@ void Gateway::enqueue(Link& link, const model::wire::Bytes& frame) {
                                           : Exchange{model::BrokerId(-1), process_.incarnation()};
     if (!exchange) return drop(link.socket, exchange.error());
     std::optional<std::string> missing;
-    if (exchange->header && !world_.plan().on && world_.plan().cluster.zookeepers > 0) {
-        missing = feature_missing_with_zookeeper(*exchange->header, frame);
+    if (exchange->header && !world_.plan().on) {
+        missing =
+            feature_missing_in_model(world_.plan().cluster.release(), *exchange->header, frame);
     }
     const auto request =
         std::make_shared<Request>(Request{std::move(*exchange), frame.size(), std::move(bytes)});

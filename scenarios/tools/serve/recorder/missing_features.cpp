@@ -37,9 +37,12 @@ std::optional<std::string> removed_key_in(const model::wire::Bytes& frame,
 
 }  // namespace
 
-std::optional<std::string> feature_missing_with_zookeeper(const model::wire::RequestHeader& header,
-                                                          const model::wire::Bytes& frame) {
+std::optional<std::string> feature_missing_in_model(model::config::Release release,
+                                                    const model::wire::RequestHeader& header,
+                                                    const model::wire::Bytes& frame) {
     using enum model::wire::ApiKey;
+    if (header.api_key == kAlterReplicaLogDirs) return "moves between log directories";
+    if (release != model::config::Release::k3_9) return std::nullopt;
     switch (header.api_key) {
         case kAlterClientQuotas: return "client quotas";
         case kAlterUserScramCredentials: return "SCRAM credentials";

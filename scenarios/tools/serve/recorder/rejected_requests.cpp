@@ -28,8 +28,7 @@ bool RejectedRequests::on_refused(const model::wire::RequestHeader& header,
 void RejectedRequests::on_missing_feature(const model::wire::RequestHeader& header,
                                           const std::string& feature, sim::EventId event) {
     add(header,
-        {.sentence = fmt::format(
-             "the model with ZooKeeper does not support {}, although Kafka 3.9 does", feature),
+        {.sentence = fmt::format("the model does not support {}, although Kafka does", feature),
          .first = event,
          .is_permanent = true});
 }

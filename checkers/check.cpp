@@ -338,6 +338,7 @@ Verdict CheckerSet::finish(const Requirements& required, OutsideEvidence outside
                setup_.sees_nodes ? required.expectations
                                  : without_nodes.decidable(required.expectations, findings_));
     verdict.is_strict = required.is_strict;
+    verdict.time_zero = run_.time_zero();
     verdict.unknowns = std::move(outside.unknowns);
     verdict.deliveries = std::move(outside.deliveries);
     verdict.clients = std::move(outside.clients);
@@ -364,6 +365,10 @@ void CheckerSet::count(Verdict& verdict, const Decision& decision, OutsideEviden
         reader_accounts(run_, impact_collector_.evidence(run_).times, groups_,
                         verdict.clients ? verdict.clients->groups : std::vector<RealGroup>());
     std::ranges::move(outside.readers, std::back_inserter(verdict.readers));
+    for (PropertyVerdict& each : verdict.properties) {
+        if (!each.witness.empty())
+            each.began = impact_collector_.evidence(run_).times.of(each.witness.front().event);
+    }
     verdict.waits = time_account_->longest_of_each_client();
     verdict.errors = errors_of(ledger_);
     for (ErrorSummary& each : verdict.errors) {
@@ -376,7 +381,6 @@ void CheckerSet::count(Verdict& verdict, const Decision& decision, OutsideEviden
     impact.cluster_outages = longest_outages(time_account_->outage_times());
     impact.longest_write_outage = time_account_->longest_reported(Activity::kWrite);
     impact.longest_read_outage = time_account_->longest_reported(Activity::kRead);
-    sufficient_causes_->explain(impact);
     impact.topics = topic_impacts(run_, groups_.parts(run_), findings_, verdict.readers);
     verdict.advice = advise(verdict, run_, groups_.parts(run_), impact_collector_);
     // These come after the advice, because no setting of Kafka corrects an application.
@@ -422,6 +426,7 @@ VerdictSoFar CheckerSet::so_far(Requirements required, OutsideEvidence outside,
     Verdict& verdict = answer.verdict;
     verdict = sum_up(std::move(known.properties), std::move(required.expectations));
     verdict.is_strict = required.is_strict;
+    verdict.time_zero = run_.time_zero();
     verdict.unknowns = std::move(outside.unknowns);
     count_so_far(verdict, decision, earlier);
     if (earlier) verdict.limits = earlier->limits;

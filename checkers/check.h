@@ -84,6 +84,9 @@ public:
     const WhiteBox& white_box() const { return white_box_; }
     const Attribution& attribution() const { return attribution_; }
 
+    /// See Verdict::time_zero.
+    void set_time_zero(sim::Instant at) { run_.set_time_zero(at); }
+
 private:
     void add_checkers();
     /// Adds a checker that receives events during the run.

@@ -34,11 +34,52 @@ ENUM_NAMES(Status);
 /// Whether Kafka gives a guarantee, considering the configuration and Kafka's documented limits.
 enum class Promise : bool { kNone, kPromised };
 
+/// The reasons for an event to be in a witness that other code needs to know.
+enum class StepKind : std::uint8_t {
+    kOther,
+    kPromise,       // The record was acknowledged.
+    kContradicted,  // The earlier of two conflicting events.
+    kFirstRequest,
+    kSentWithoutAcks,
+    kOffsetObserved,
+    kWritten,            // The step has `record` and `offset`.
+    kRead,               // Likewise.
+    kLostRecordWritten,  // The step has `offset`.
+    kCommitMarker,
+    kAbortMarker,
+    kReadAsCommitted,
+    kUncleanElection,
+    kLogShortened,
+    kIsrShrunk,  // WitnessStep::record names the remaining replicas.
+    kElectedWithShortLog,
+    kDeletedTooYoung,
+    kLastDelivery,
+    kMoreInLog,
+    kProcessedAgain,
+    kEndedBeforeCommit,
+    kEndedBeforeProcessing,
+    kEarlierEndTxn,
+    kEndsWrongTransaction,
+    kUncommittedDecision,
+    kUncommittedChange,
+    kChangeLoaded,
+    kDecisionMissing,
+    kPartitionMissing,
+    kWrittenLate,
+    kChangeNotArrived,
+    kLastState,
+    kBatchIsLateFromHere,
+};
+ENUM_NAMES(StepKind);
+
 /// One event in a witness, which is a short list of events that show how a violation happened.
 /// `role` is a label that says why the event matters, for example "another leader".
 struct WitnessStep {
     sim::EventId event;
     std::string role;
+    StepKind kind = StepKind::kOther;
+    std::string record = {};
+    std::int64_t offset = -1;
 };
 
 /// A copy of a sim::Subject that stays valid after the trace is destroyed.
@@ -94,6 +135,8 @@ struct PropertyVerdict {
     /// The party that is responsible for the first case. Set only in a session with real clients.
     /// If a check of a real client does not set this field, the party is reported as unknown.
     std::optional<Responsibility> responsible = std::nullopt;
+    /// The approximate time of the first event of the witness. This field is not written to files.
+    sim::Instant began = sim::Instant::origin();
 
     /// Returns true if the run has a violation of this guarantee. This includes a violation that is
     /// reported as undecided because of its known cause (see CaveatInfo::is_open()).
@@ -246,6 +289,8 @@ struct Verdict {
     std::vector<ClientOutage> waits = {};
     /// This affects the exit code of a session, but not `result`.
     std::optional<CommandFailure> command_failure = std::nullopt;
+    /// The planned start of the faults phase. Reports count all times from here.
+    sim::Instant time_zero = sim::Instant::origin();
 
     /// Returns true if the guarantee has the expected status, or if its caveat is allowed.
     bool is_accepted(const PropertyVerdict& property) const;
@@ -354,5 +399,21 @@ const Expectation* expectation_of(const Verdict& verdict, const PropertyVerdict&
 /// Returns true if records were lost, torn, skipped, repeated, wrong or reordered, or if something
 /// is stuck. These are the impacts that make `assize run --strict` fail.
 bool has_impact_beyond_refusals(const RunImpact& run_impact);
+
+EffectSizes measure_effects(const Verdict& verdict);
+
+/// Returns true if a report would mention this effect as a problem. An ordinary failover is no
+/// problem, unless the run exceeds a limit.
+bool is_problem(EffectKind kind, const EffectSizes& sizes);
+
+/// Returns the problems of a run. Those in its first line come first.
+std::vector<EffectKind> problems_of(const Verdict& verdict);
+
+/// Returns true if the effect in the first line of `verdict` also occurs in `other`, which is a run
+/// of a similar plan. It does not suffice that both effects have the same label:
+/// - A violation must start at about the same time, and have the same known cause, if any.
+/// - An outage must cover about the same period, and its cause must name the same processes.
+/// - No effect may be clearly smaller, and sends must fail with the same error.
+bool shows_same_effect(const Verdict& verdict, const Verdict& other);
 
 }  // namespace assize::checkers

@@ -42,7 +42,8 @@ assize_precompile(
 # `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/adr/0020).
 assize_unit(assize_scenarios batch NOT_FOR_RUN supervisor batch real testing format/fault_json.cpp
             format/schema.cpp monitor/status_json.cpp)
-assize_unit(assize_scenarios plans os plan generate format target workloads faults run monitor)
+assize_unit(assize_scenarios plans os plan generate format target workloads faults run experiments
+            monitor)
 
 # Only the full program links MPI.
 add_library(assize_mpi STATIC)

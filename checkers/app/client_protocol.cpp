@@ -186,7 +186,7 @@ std::optional<Breach> dropped_batch(const Item& output, const Moment& accepted,
              client},
             {{failed->last_sent, "the last attempt"},
              {leader.moment.event, "it names the new leader"},
-             {accepted.event, std::string(kThePromise)},
+             {accepted.event, std::string(kThePromise), StepKind::kPromise},
              {next->first_sent, "the next batch goes to the new leader"}}};
     }
     return std::nullopt;
@@ -218,7 +218,7 @@ std::optional<Breach> false_success(const Case& lost, const Delivery& delivery,
                    "the error",
                    client},
                   {{transaction.end_began, "the transaction is not committed"},
-                   {line->line.event, std::string(kThePromise)}}};
+                   {line->line.event, std::string(kThePromise), StepKind::kPromise}}};
 }
 
 // --- The guarantees of the cluster.

@@ -32,7 +32,8 @@ public:
                                                     name_of_input())
                                       : fmt::format("{} never reached {}", name_of_input(), to);
         verdict_.expected = fmt::format("{} at least once", output_in_words());
-        if (delivery_.from.empty()) step(input_.event, std::string(kThePromise));
+        if (delivery_.from.empty())
+            step(input_.event, std::string(kThePromise), StepKind::kPromise);
         if (!fetches_.empty()) step(fetches_.back().event, "the application gets it");
         const auto attempt =
             std::find_if(case_.outputs.rbegin(), case_.outputs.rend(),
@@ -479,8 +480,8 @@ private:
         }
     }
 
-    void step(sim::EventId event, std::string role) {
-        verdict_.witness.push_back({event, std::move(role)});
+    void step(sim::EventId event, std::string role, StepKind kind = StepKind::kOther) {
+        verdict_.witness.push_back({event, std::move(role), kind});
     }
 
     void add_subject(const Item& item) {

@@ -1,11 +1,15 @@
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <vector>
 
+#include "checkers/core/effect_sizes.h"
+
 namespace assize::checkers {
 
-/// A change of the configuration that would have prevented an impact.
+/// A change of the configuration that may prevent or reduce an effect. The checkers propose it,
+/// and scenarios/experiments/ tests it.
 struct Advice {
     /// The guarantee that the change would have preserved, such as "durability.acked-survives". May
     /// be empty.
@@ -17,6 +21,14 @@ struct Advice {
     std::string present;   // The value that the run used, such as "1".
     std::string proposed;  // The recommended value, such as "all".
     std::string cost;      // A sentence that describes the cost of the change.
+
+    /// The arguments of --set for the whole fix, which may consist of several changes. Empty if
+    /// they are not known.
+    std::vector<std::string> set = {};
+    bool tested = false;  // True if a run has applied `set`. Only then are the next fields valid.
+    EffectSizes before = {};
+    EffectSizes after = {};
+    std::int64_t further_seeds = 0;  // The number of other seeds with which the fix also helped.
 };
 
 }  // namespace assize::checkers

@@ -47,8 +47,15 @@ struct CaveatInfo {
     std::string_view summary;
     /// A reference to Kafka's source code, documentation, KIP or ticket.
     std::string_view reference;
-    std::string_view versions;  // The Kafka versions that the evidence applies to.
-    std::string_view workaround;
+    std::string_view versions;    // The Kafka versions that the evidence applies to.
+    std::string_view workaround;  // Empty if none is known.
+    /// The setting in the workaround, if it has one that a run can test.
+    struct Setting {
+        std::string_view key;
+        std::string_view value;
+    } setting = {};
+    /// The release or the feature that fixes a bug of Kafka. Empty if no such release is known.
+    std::string_view fixed_by = {};
     std::string_view scenario;  // The name of a scenario in the library that shows the caveat.
 
     /// Whether the cause is in the nodes, in the client or in both. Set for every caveat of the
@@ -57,6 +64,10 @@ struct CaveatInfo {
     /// Describes what the client does, as the rest of a sentence that starts with "the Java
     /// client". Empty if `cause_in` is kNodes.
     std::string_view client_does = {};
+
+    std::string_view workaround_in_words() const {
+        return workaround.empty() ? "no workaround is known" : workaround;
+    }
 
     /// Returns true if a violation with this cause leaves its guarantee undecided.
     bool is_open() const {

@@ -24,6 +24,7 @@ std::vector<ReaderAccount> sum_over_topics(const std::vector<ReaderAccount>& acc
         if (each.longest_delay <= sum.longest_delay) continue;
         sum.longest_delay = each.longest_delay;
         sum.lag = each.lag;
+        sum.busy = each.busy;
     }
     return sums;
 }

@@ -57,6 +57,8 @@ struct ReaderAccount {
     std::int64_t removed = 0;
     /// True for the clients of `assize serve`. A record counts as processed when they fetch it.
     bool is_real = false;
+    /// The part of `longest_delay` in which the member that got the record processed other records.
+    sim::Duration busy = sim::Duration::zero();
 
     std::int64_t& operator[](RecordClass each) { return records[static_cast<std::size_t>(each)]; }
     std::int64_t operator[](RecordClass each) const {

@@ -1,5 +1,6 @@
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -7,6 +8,7 @@
 #include <string_view>
 #include <vector>
 
+#include "checkers/core/advice.h"
 #include "sim/enum_names.h"
 #include "sim/trace.h"
 
@@ -78,15 +80,16 @@ struct KeySetting {
     bool operator==(const KeySetting&) const = default;
 };
 
-/// The causes of errors for which Assize cannot propose a setting, because the fix depends on the
-/// application.
+/// The causes of errors that have their own advice.
 enum class ClientErrorKind : std::uint8_t {
     kOther,
-    kLatePoll,         // The member had exceeded max.poll.interval.ms.
-    kNoRetries,        // The producer has retries=0.
-    kDeliveryTimeout,  // An outage of the partition lasted longer than delivery.timeout.ms.
-    kAborted,          // The application had aborted the transaction of the records.
-    kReplaced,         // A newer producer with the same transactional.id had started.
+    kLatePoll,            // The member had exceeded max.poll.interval.ms.
+    kNoRetries,           // The producer has retries=0.
+    kDeliveryTimeout,     // delivery.timeout.ms had passed.
+    kAborted,             // The application had aborted the transaction of the records.
+    kReplaced,            // A newer producer with the same transactional.id had started.
+    kBlocked,             // A call had waited for max.block.ms.
+    kTransactionTimeout,  // The coordinator had aborted the transaction at its timeout.
 };
 ENUM_NAMES(ClientErrorKind);
 
@@ -122,6 +125,11 @@ struct TimeSpan {
     sim::Duration length() const { return to - from; }
     bool operator==(const TimeSpan&) const = default;
 };
+
+/// Returns the length of the overlap of two spans. The result is negative if the spans are apart.
+inline sim::Duration overlap(TimeSpan a, TimeSpan b) {
+    return std::min(a.to, b.to) - std::max(a.from, b.from);
+}
 
 /// The periods in which a partition was unavailable. If an outage never ended, it is measured up to
 /// the end of the run.
@@ -172,6 +180,9 @@ struct Outage {
     /// setting.
     std::string setting = {};
     std::int64_t times = 1;  // The number of outages of this kind for this subject.
+    /// The processes that `cause` names because they were down, paused or cut off.
+    std::vector<std::string> processes = {};
+    std::vector<sim::EventId> events = {};  // Events that `cause` describes, for the story.
 
     sim::Duration length() const { return longest.length(); }
 };
@@ -192,6 +203,7 @@ enum class WaitReason : std::uint8_t {
     kProcessing,       // The application processed the records of one poll().
     kOtherPartitions,  // The application processed the records of other partitions.
     kSilence,          // A real client sent no request, and may not have wanted anything.
+    kNoResponse,  // The client waited for connections or responses, and not just for one timeout.
 };
 ENUM_NAMES(WaitReason);
 
@@ -207,10 +219,15 @@ struct ClientOutage {
     /// explains the outage.
     std::optional<OutageKind> kind = std::nullopt;
     bool resumes = true;  // False if the client made no progress afterwards.
-    /// True if the client spent most of the outage on one request, until request.timeout.ms passed.
-    bool request_timed_out = false;
+    /// The longest time that the client spent on one request during the outage, if the cause says
+    /// so.
+    sim::Duration longest_request = sim::Duration::zero();
     Activity activity = Activity::kWrite;
     WaitReason reason = WaitReason::kUnknown;
+    std::vector<std::string> processes = {};   // See Outage::processes.
+    std::vector<sim::EventId> events = {};     // See Outage::events.
+    std::vector<sim::EventId> obstacles = {};  // The Obstacle::first of each obstacle in `cause`.
+    bool has_one_cause = true;                 // False if `cause` has more than the state `kind`.
 
     sim::Duration length() const { return span.length(); }
 };
@@ -227,6 +244,9 @@ enum class ObstacleKind : std::uint8_t {
     kEarlyRestart,
     kPoisonRecord,
     kRejectedReset,
+    kSaturatedNetwork,
+    kSaturatedDisk,
+    kExceededQuota,
 };
 ENUM_NAMES(ObstacleKind);
 
@@ -240,6 +260,10 @@ struct Obstacle {
     TimeSpan span = {sim::Instant::origin(), sim::Instant::origin()};
     sim::EventId first{0};
     std::int64_t times = 1;
+    std::optional<Advice> change =
+        std::nullopt;  // The fix, if a run can test it. `fix` is then empty.
+
+    bool is_saturation() const { return kind >= ObstacleKind::kSaturatedNetwork; }
 };
 
 /// The numbers of affected records in one topic. A record counts once for each group or consumer

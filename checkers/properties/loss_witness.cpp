@@ -19,9 +19,11 @@ std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim
         if (!change.elects) last = &change;
     }
     if (!last || last->now.size() >= last->before.size()) return std::nullopt;
-    return WitnessStep{last->event, fmt::format("ISR [{}] -> [{}]",
-                                                fmt::join(numbers_of_brokers(last->before), " "),
-                                                fmt::join(numbers_of_brokers(last->now), " "))};
+    return WitnessStep{
+        last->event,
+        fmt::format("ISR [{}] -> [{}]", fmt::join(numbers_of_brokers(last->before), " "),
+                    fmt::join(numbers_of_brokers(last->now), " ")),
+        StepKind::kIsrShrunk, fmt::format("[{}]", fmt::join(numbers_of_brokers(last->now), ", "))};
 }
 
 /// Returns the election that may have lost the record. This is the first election after the append
@@ -70,13 +72,15 @@ std::string words_of(const PartitionEvents::Drop& drop, const RunState& run) {
     return who;
 }
 
-std::string words_of(const Leadership& lead, const RunState& run) {
+WitnessStep step_of(const Leadership& lead, const RunState& run) {
     const bool is_unclean = std::ranges::any_of(run.losses().losses(), [&](const Loss& loss) {
         return loss.elected_at == lead.event && loss.cause == Loss::Cause::kUncleanElection;
     });
-    return fmt::format("{} leads in epoch {} without it{}",
-                       run.setup().node_name(lead.leader.value()), lead.epoch.value(),
-                       is_unclean ? ": UNCLEAN" : "");
+    return {
+        lead.event,
+        fmt::format("{} leads in epoch {} without it{}", run.setup().node_name(lead.leader.value()),
+                    lead.epoch.value(), is_unclean ? ": UNCLEAN" : ""),
+        is_unclean ? StepKind::kUncleanElection : StepKind::kOther};
 }
 
 std::string words_of(sim::Death death) {
@@ -99,7 +103,7 @@ std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const RunS
                               std::prev(next)->leader.value() != lost.acked_by;
     if (was_replaced) --next;
     const sim::EventId until = next == elections.end() ? lost.missed_at : next->event;
-    std::vector<WitnessStep> steps{{lost.acked_at, std::string(kThePromise)}};
+    std::vector<WitnessStep> steps{{lost.acked_at, std::string(kThePromise), StepKind::kPromise}};
     if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
     const auto& deaths = run.processes().find(run.setup().node_name(lost.acked_by)).deaths;
     const auto death =
@@ -114,9 +118,9 @@ std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const RunS
 
 }  // namespace
 
-std::string in_ms(sim::Instant at) {
-    const std::int64_t us = at.since_origin() / sim::Duration::microseconds(1);
-    return fmt::format("{}.{:03} ms", us / 1000, us % 1000);
+std::string in_ms(sim::Instant at, const RunState& run) {
+    const std::int64_t us = (at - run.time_zero()) / sim::Duration::microseconds(1);
+    return fmt::format("{:.3f} ms", static_cast<double>(us) / 1000);
 }
 
 std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
@@ -133,9 +137,10 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
         steps.push_back(
             {lost.append->event,
              fmt::format("{} writes it at {}", run.setup().node_name(lost.append->broker.value()),
-                         lost.offset)});
+                         lost.offset),
+             StepKind::kLostRecordWritten, "", lost.offset});
     }
-    steps.push_back({lost.acked_at, std::string(kThePromise)});
+    steps.push_back({lost.acked_at, std::string(kThePromise), StepKind::kPromise});
     if (lost.append) {
         // If the leader that wrote the record died before the next election, add its death as a
         // step.
@@ -148,13 +153,16 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
                 {std::prev(next)->event, leader + " " + words_of(std::prev(next)->how)});
         }
     }
-    if (lead) steps.push_back({lead->event, words_of(*lead, run)});
+    if (lead) steps.push_back(step_of(*lead, run));
     if (drop) steps.push_back({drop->event, words_of(*drop, run)});
     const Deletion* const deletion = run.deletion_of(lost.partition, lost.offset);
     if (deletion && !deletion->is_due) {
-        steps.push_back({deletion->event, fmt::format("{} deletes it, before {} asks for that",
-                                                      run.setup().node_name(deletion->broker),
-                                                      to_string(deletion->limit))});
+        steps.push_back(
+            {deletion->event,
+             fmt::format("{} deletes it, before {} asks for that",
+                         run.setup().node_name(deletion->broker), to_string(deletion->limit)),
+             deletion->limit == Deletion::Limit::kTime ? StepKind::kDeletedTooYoung
+                                                       : StepKind::kOther});
     }
     steps.push_back({lost.missed_at, "violated here"});
     keep_few(steps);

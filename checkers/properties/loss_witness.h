@@ -30,6 +30,6 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
                                          const RunState& run);
 
 /// Formats a virtual time, for example as "2192.880 ms".
-std::string in_ms(sim::Instant at);
+std::string in_ms(sim::Instant at, const RunState& run);
 
 }  // namespace assize::checkers

@@ -15,6 +15,22 @@ std::int64_t whole_seconds(sim::Duration time) {
     return sim::whole_ms(time) / 1000;
 }
 
+std::string rate_in_words(std::int64_t bytes_per_second) {
+    if (bytes_per_second % 1'000'000 == 0)
+        return fmt::format("{}MB/s", bytes_per_second / 1'000'000);
+    if (bytes_per_second % 1'000 == 0) return fmt::format("{}KB/s", bytes_per_second / 1'000);
+    return fmt::format("{}B/s", bytes_per_second);
+}
+
+Advice more_bandwidth(const std::string& where, const char* key, std::int64_t present) {
+    return {"",
+            where,
+            key,
+            rate_in_words(present),
+            rate_in_words(present * 10),
+            "faster hardware is needed, unless you reduce the traffic instead"};
+}
+
 /// The explanation and the fix, in the order of sim::AddressSource.
 constexpr std::pair<const char*, const char*> kOldAddressWords[] = {
     {"which it had cached (networkaddress.cache.ttl={})",
@@ -37,10 +53,62 @@ void Obstacles::on_event(const Events& event) {
     if (const auto* fault = event.as<model::FaultBegan>()) {
         if (fault->action == "replace_cluster" && !cluster_replaced) cluster_replaced = event.id;
     }
-    if (!event.emitter) return;
+    if (!event.emitter || event.as<model::QuotaCharged>()) return on_saturation(event);
     on_network(event);
     on_node(event);
     on_group(event);
+}
+
+void Obstacles::on_saturation(const Events& event) {
+    if (const auto* link = event.as<sim::NetworkSaturated>()) {
+        const std::string &name = hosts_[link->host], peer = link->peer ? hosts_[*link->peer] : "";
+        Obstacle obstacle{
+            ObstacleKind::kSaturatedNetwork,
+            name,
+            peer,
+            fmt::format("the network {} was saturated at {}",
+                        link->peer ? "link from " + name + " to " + peer : "interface of " + name,
+                        rate_in_words(link->bytes_per_second)),
+            "",
+            {link->since, link->until},
+            event.id};
+        if (!link->peer)
+            obstacle.change = more_bandwidth(name, "bandwidth", link->bytes_per_second);
+        add_saturation(std::move(obstacle));
+    } else if (const auto* disk = event.as<sim::DiskSaturated>()) {
+        const std::string& name = hosts_[disk->host];
+        add_saturation({ObstacleKind::kSaturatedDisk,
+                        name,
+                        "",
+                        fmt::format("the disk of {} was saturated", name),
+                        "",
+                        {disk->since, disk->until},
+                        event.id,
+                        1,
+                        more_bandwidth(name, "disk.bandwidth", disk->bytes_per_second)});
+    } else if (const auto* charge = event.as<model::QuotaCharged>();
+               charge && charge->throttle >= sim::Duration::seconds(1)) {
+        const std::string &name = hosts_[charge->peer],
+                          quota = fmt::format("the quota {}={}", charge->key, charge->quota);
+        add_saturation(
+            {ObstacleKind::kExceededQuota,
+             name,
+             std::string(charge->key),
+             quota + " throttled " + name,
+             "Raise " + quota + ", or reduce the traffic. Cost: other clients get a smaller share.",
+             {event.at, event.at + charge->throttle},
+             event.id});
+    }
+}
+
+void Obstacles::add_saturation(Obstacle obstacle) {
+    constexpr sim::Duration kShortBreak = sim::Duration::seconds(5);
+    Obstacle* same = sim::find_where(all_, [&](const Obstacle& each) {
+        return each.kind == obstacle.kind && obstacle.span.from - kShortBreak <= each.span.to &&
+               each.process == obstacle.process && each.subject == obstacle.subject;
+    });
+    if (same) same->span.to = std::max(same->span.to, obstacle.span.to);
+    if (!same && !obstacle.process.empty()) all_.push_back(std::move(obstacle));
 }
 
 void Obstacles::on_network(const Events& event) {
@@ -67,14 +135,22 @@ void Obstacles::on_network(const Events& event) {
             fix);
     } else if (const auto* idle = event.as<sim::ForgottenConnectionUsed>()) {
         const std::string& peer = hosts_[idle->peer];
+        const std::string name = name_in(event), key = "connections.max.idle.ms";
+        const bool is_node = setup_.is_node(name);
+        const KeyOwner owner = is_node                 ? KeyOwner::kBrokers
+                               : setup_.producer(name) ? KeyOwner::kProducer
+                                                       : KeyOwner::kConsumer;
         add(event, ObstacleKind::kIdleConnection, peer, kBetweenAttemptsMost,
             fmt::format("used a connection to {} that the network had forgotten after {} ms "
                         "without traffic, before connections.max.idle.ms had closed it",
                         peer, sim::whole_ms(idle->limit)),
-            fmt::format("Set connections.max.idle.ms={} on {}, so that idle connections are closed "
-                        "in time. Cost: more new connections.",
-                        sim::whole_ms(idle->limit) * 3 / 4,
-                        setup_.is_node(name_in(event)) ? "the brokers" : "the clients"));
+            "")
+            .change = {"",
+                       is_node ? "brokers" : name,
+                       key,
+                       setup_.value_of(owner, is_node ? "" : name, key),
+                       std::to_string(sim::whole_ms(idle->limit) * 3 / 4),
+                       "more connections are opened"};
     }
 }
 
@@ -100,8 +176,13 @@ void Obstacles::on_node(const Events& event) {
             fmt::format("needed {} s to recover its logs after an unclean stop "
                         "(num.recovery.threads.per.data.dir={})",
                         whole_seconds(recovery->takes), recovery->threads),
-            "Raise num.recovery.threads.per.data.dir, up to the number of cores, to shorten log "
-            "recovery.");
+            "")
+            .change = {"",
+                       "brokers",
+                       "num.recovery.threads.per.data.dir",
+                       std::to_string(recovery->threads),
+                       std::to_string(recovery->threads * 4),
+                       "each thread needs a core while the broker starts"};
     } else if (killed && killed->reason == model::KillReason::kGracePeriod) {
         // A longer grace period would not help a broker that a probe has found unresponsive.
         for (const Obstacle* each : lasting_at(event.at)) {
@@ -161,8 +242,9 @@ void Obstacles::on_group(const Events& event) {
     }
 }
 
-void Obstacles::add(const Events& event, ObstacleKind kind, const std::string& subject,
-                    std::optional<sim::Duration> most, const std::string& cause, std::string fix) {
+Obstacle& Obstacles::add(const Events& event, ObstacleKind kind, const std::string& subject,
+                         std::optional<sim::Duration> most, const std::string& cause,
+                         std::string fix) {
     const std::string name = name_in(event);
     const auto same = std::find_if(all_.rbegin(), all_.rend(), [&](const Obstacle& each) {
         return each.kind == kind && event.at < each.span.to && each.process == name &&
@@ -176,12 +258,14 @@ void Obstacles::add(const Events& event, ObstacleKind kind, const std::string& s
     obstacle.fix = std::move(fix);
     obstacle.span.to = most ? event.at + *most : sim::Instant::never();
     obstacle.times += 1;
+    return obstacle;
 }
 
 void Obstacles::end(const Events& event, const std::string& subject) {
     const std::string_view name = trace_.name(event.emitter->process);
     for (Obstacle& each : all_) {
-        if (event.at < each.span.to && each.process == name && each.subject == subject)
+        if (event.at < each.span.to && each.process == name && each.subject == subject &&
+            !each.is_saturation())
             each.span.to = event.at;
     }
 }

@@ -9,13 +9,15 @@
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
 #include "model/facts.h"
+#include "sim/disk/facts.h"
 #include "sim/facts.h"
 #include "sim/network/facts.h"
 
 namespace assize::checkers {
 
-/// Records the periods in which names, addresses, ids, the orchestrator or a poison record held up
-/// a process. Explanations of outages and caveats both use them. See docs/operations.md.
+/// Records the periods in which names, addresses, ids, the orchestrator, a poison record or a
+/// saturated resource held up a process. Explanations of outages and caveats both use them. See
+/// docs/operations.md.
 class Obstacles {
 public:
     using Events =
@@ -23,7 +25,8 @@ public:
                 sim::OldAddressUsed, sim::ForgottenConnectionUsed, model::BrokerStateChanged,
                 model::KraftStarted, model::NodeFailed, model::LogRecoveryBegan, model::NodeKilled,
                 model::NodeBecameReady, model::NodeRolled, model::ProcessingFailed,
-                model::OffsetReset, model::OperatorAnswered, model::FaultBegan>;
+                model::OffsetReset, model::OperatorAnswered, model::FaultBegan,
+                sim::NetworkSaturated, sim::DiskSaturated, model::QuotaCharged>;
 
     /// Requires: The arguments must outlive this object.
     Obstacles(const RunConfig& setup, const sim::Trace& trace) : setup_(setup), trace_(trace) {}
@@ -41,13 +44,15 @@ public:
     std::optional<sim::EventId> cluster_replaced;
 
 private:
+    void on_saturation(const Events& event);
+    void add_saturation(Obstacle obstacle);
     void on_network(const Events& event);
     void on_node(const Events& event);
     void on_group(const Events& event);
     /// Starts or extends an obstacle of the event's process. The obstacle lasts for `most`, unless
     /// an event ends or extends it. `cause` is the clause without the name of the process.
-    void add(const Events& event, ObstacleKind kind, const std::string& subject,
-             std::optional<sim::Duration> most, const std::string& cause, std::string fix);
+    Obstacle& add(const Events& event, ObstacleKind kind, const std::string& subject,
+                  std::optional<sim::Duration> most, const std::string& cause, std::string fix);
     /// Ends the obstacles of the event's process that have this subject.
     void end(const Events& event, const std::string& subject);
     std::string name_in(const Events& event) const;

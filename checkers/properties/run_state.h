@@ -79,6 +79,9 @@ public:
     const Paces& paces() const { return paces_; }
     const SecurityLog& security() const { return security_; }
     const AccessRefusals& access_refusals() const { return access_refusals_; }
+    /// See Verdict::time_zero.
+    sim::Instant time_zero() const { return time_zero_; }
+    void set_time_zero(sim::Instant at) { time_zero_ = at; }
     const Obstacles& obstacles() const { return obstacles_; }
     sim::Instant now() const { return clock_.now(); }
     const Healing& healing() const { return healing_; }
@@ -152,6 +155,7 @@ private:
     std::set<std::string, std::less<>> compacted_topics_;
     /// The dynamic values of delete.retention.ms for each topic. "" means all topics.
     std::multimap<std::string, sim::Duration> delete_retentions_;
+    sim::Instant time_zero_ = sim::Instant::origin();
 };
 
 }  // namespace assize::checkers

@@ -53,7 +53,8 @@ void tell(PropertyVerdict& verdict, const InvariantViolation& violation) {
     verdict.witness = violation.causes;
     for (const sim::EventId id : violation.witnesses) {
         const bool is_last = id == violation.seen_at;
-        verdict.witness.push_back({id, std::string(is_last ? "violated here" : kContradicted)});
+        verdict.witness.push_back({id, std::string(is_last ? "violated here" : kContradicted),
+                                   is_last ? StepKind::kOther : StepKind::kContradicted});
     }
     keep_few(verdict.witness);
 }

@@ -36,8 +36,10 @@ std::string WitnessBuilder::outcome(SendRef ref) const {
     return text;
 }
 
-void WitnessBuilder::step(sim::EventId event, std::string role) {
-    if (event != kNoEvent) verdict_.witness.push_back({event, std::move(role)});
+void WitnessBuilder::step(sim::EventId event, std::string role, StepKind kind, std::string record,
+                          std::int64_t offset) {
+    if (event != kNoEvent)
+        verdict_.witness.push_back({event, std::move(role), kind, std::move(record), offset});
 }
 
 void WitnessBuilder::invoked(SendRef send) {
@@ -46,7 +48,7 @@ void WitnessBuilder::invoked(SendRef send) {
 
 void WitnessBuilder::first_sent(SendRef send) {
     if (const SentBatch* batch = ledger_.sends().batch_of(send)) {
-        step(batch->first_sent, name(send) + " goes out");
+        step(batch->first_sent, name(send) + " goes out", StepKind::kFirstRequest);
     }
 }
 
@@ -61,7 +63,8 @@ void WitnessBuilder::retried(SendRef send) {
 void WitnessBuilder::ended(SendRef send) {
     const Send& known = ledger_.sends().at(send);
     const std::string_view how = known.acks == 0 ? " counts as sent" : " is acknowledged";
-    step(known.ended, name(send) + (known.ok() ? std::string(how) : " ends: " + outcome(send)));
+    step(known.ended, name(send) + (known.ok() ? std::string(how) : " ends: " + outcome(send)),
+         known.ok() && known.acks == 0 ? StepKind::kSentWithoutAcks : StepKind::kOther);
 }
 
 void WitnessBuilder::written(SendRef send, const RecordLocation& at) {
@@ -70,12 +73,14 @@ void WitnessBuilder::written(SendRef send, const RecordLocation& at) {
         return;
     }
     const auto& batch = ledger_.logs().written()[at.written];
-    step(batch.written, fmt::format("{} is written at {}", name(send), at.offset));
+    step(batch.written, fmt::format("{} is written at {}", name(send), at.offset),
+         StepKind::kWritten, name(send), at.offset);
 }
 
 void WitnessBuilder::delivered(SendRef send, const RecordLocation& at) {
     const sim::EventId event = at.final_read != kNoEvent ? at.final_read : at.delivered;
-    step(event, fmt::format("{} is read at {}", name(send), at.offset));
+    step(event, fmt::format("{} is read at {}", name(send), at.offset), StepKind::kRead, name(send),
+         at.offset);
 }
 
 void WitnessBuilder::lost(SendRef send, const RecordLocation& location) {

@@ -43,7 +43,8 @@ public:
     // --- These functions add events to the explanation of a violation (the witness). The about()
     // functions select the records that the timeline shows.
 
-    void step(sim::EventId event, std::string role);
+    void step(sim::EventId event, std::string role, StepKind kind = StepKind::kOther,
+              std::string record = {}, std::int64_t offset = -1);
     /// Adds the call to send().
     void invoked(state::SendRef send);
     /// first_sent() adds the first request that contained the record. retried() adds the event at

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/facts/client.h"
 #include "model/facts/transaction_client.h"
 #include "model/wire/murmur2.h"
 #include "sim/process.h"
@@ -175,7 +176,11 @@ sim::Result<const std::vector<PartitionLeader>*, SendError> Producer::partitions
         const bool in_time = metadata_.changed().wait_until(fiber, deadline, [&] {
             return metadata_.version() != seen || connections_.refused_logins() != refused;
         });
-        if (!in_time) return not_written(wire::ErrorCode::kRequestTimedOut);
+        if (!in_time) {
+            fiber.incarnation().emit(ProducerTimedOut{Awaited::kMetadata},
+                                     {.changed = sim::Changed::kNo});
+            return not_written(wire::ErrorCode::kRequestTimedOut);
+        }
         if (metadata_.version() == seen) {
             return not_written(wire::ErrorCode::kSaslAuthenticationFailed);
         }

@@ -22,6 +22,17 @@ ENUM_NAMES(PositionReason);
 /// (KIP-800), so checkers compare with this constant.
 inline constexpr char kPollTimeoutReason[] = "poll() was not called in time";
 
+/// The things that a client can wait for.
+enum class Awaited : std::uint8_t {
+    kConnection,
+    kResponse,
+    kMetadata,
+    kBufferMemory,
+    kDelivery,     // The acknowledgement of a batch.
+    kTransaction,  // The end of a transactional call, such as commitTransaction().
+};
+ENUM_NAMES(Awaited);
+
 /// The cause of an offset commit.
 enum class CommitTrigger : std::uint8_t {
     kSync,   // commitSync()

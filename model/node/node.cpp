@@ -115,7 +115,7 @@ private:
     void run_broker(sim::Fiber& fiber, log::LogManager& logs);
     void drive_quorum(sim::Fiber& fiber);
     void drive_feed(sim::Fiber& fiber);
-    void end_because(sim::Fiber& fiber, std::string_view why);
+    void end_because(sim::Fiber& fiber, std::string_view why, bool is_of_metadata = false);
     bool ended() const { return ended_ || controls_.shutdown_requested_; }
 
     const NodeSetup& setup_;
@@ -179,7 +179,7 @@ void Node::run_in_quorum(sim::Fiber& fiber, log::LogManager& logs) {
     if (controller) {
         tasks.spawn([&](sim::Fiber& task) {
             controller->run(task);
-            end_because(task, "the controller failed");
+            end_because(task, "the controller failed", true);
         });
     }
     if (setup_.is_broker()) {
@@ -220,12 +220,14 @@ void Node::drive_quorum(sim::Fiber& fiber) {
 
 void Node::drive_feed(sim::Fiber& fiber) {
     feed_.run(fiber, *quorum_);
-    end_because(fiber, "a record of the metadata log is invalid");
+    end_because(fiber, "a record of the metadata log is invalid", true);
 }
 
-void Node::end_because(sim::Fiber& fiber, std::string_view why) {
+void Node::end_because(sim::Fiber& fiber, std::string_view why, bool is_of_metadata) {
     if (std::exchange(ended_, true)) return;
-    fiber.incarnation().emit(NodeFailed{setup_.config.node_id.value(), std::string(why)},
+    fiber.incarnation().emit(NodeFailed{.node = setup_.config.node_id.value(),
+                                        .why = std::string(why),
+                                        .is_of_metadata = is_of_metadata},
                              {.changed = sim::Changed::kYes});
     controls_.changed_.notify_all();
 }

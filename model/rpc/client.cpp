@@ -1,5 +1,6 @@
 #include "model/rpc/client.h"
 
+#include "model/facts/rpc.h"
 #include "model/rpc/backoff.h"
 #include "sim/network/network.h"
 #include "sim/process.h"
@@ -82,8 +83,20 @@ sim::Result<void, RpcError> Client::connect(sim::Fiber& fiber, sim::Deadline dea
         fiber.sleep_until(deadline.instant());
         return sim::Failure(RpcError::kTimedOut);
     }
+    // Attempts belong to one wait if each is made as soon as the backoff allows.
+    if (failures_ == 0 || fiber.now() > may_connect_at_ + kUnrecordedWait)
+        connecting_since_ = fiber.now();
     if (may_connect_at_ > fiber.now()) fiber.sleep_until(may_connect_at_);
+    const auto began = fiber.now();
     auto link = attempt(fiber, deadline);
+    const bool timed_out = !link && link.error() == RpcError::kTimedOut;
+    if (const sim::Duration waited = fiber.now() - connecting_since_;
+        (link || timed_out || fiber.now() - began > kUnrecordedWait) && waited > kUnrecordedWait) {
+        fiber.incarnation().emit(
+            ClientWaited{to_.host, Awaited::kConnection, "", waited, timed_out},
+            {.changed = sim::Changed::kNo});
+        connecting_since_ = fiber.now();
+    }
     if (!link) {
         on_disconnected(fiber, fiber.now());
         failures_ += 1;

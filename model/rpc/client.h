@@ -256,6 +256,8 @@ private:
     bool connecting_ = false;
     std::uint32_t disconnections_ = 0;  // Since a connection last opened; includes failed attempts.
     std::uint32_t failures_ = 0;        // Failed attempts since then.
+    /// The start of the attempts to connect that no event has reported yet.
+    sim::MonotonicInstant connecting_since_ = sim::MonotonicInstant::origin();
     std::optional<sim::Random> random_;  // Created when first needed.
 };
 

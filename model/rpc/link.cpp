@@ -19,7 +19,7 @@ sim::Result<Link::Ticket, RpcError> Link::send(sim::Fiber& fiber, Request reques
     const wire::ApiKey api = request.api;
     const std::int32_t correlation_id = request.correlation_id;
     TRY(send_only(fiber, std::move(request), deadline));
-    slots_.emplace_back(api, correlation_id, deadline);
+    slots_.emplace_back(api, correlation_id, fiber.now(), deadline);
     return first_ + slots_.size() - 1;
 }
 
@@ -114,6 +114,7 @@ bool Link::receive_one(sim::Fiber& fiber, sim::Deadline deadline) {
     } else if (frame.error() == FrameError::kBadSize) {
         refuse(fiber, reader_.first_bytes());
     } else {
+        if (!broken_ && in_flight() > 0) emit_wait(fiber, slot(unanswered_), false);
         fail(RpcError::kDisconnected, fiber.now());
     }
     return true;
@@ -127,6 +128,7 @@ void Link::on_answer(sim::Fiber& fiber, wire::Bytes frame) {
     if (!expected) return refuse(fiber, hex_of_first(frame.span()));
     Slot& answered = slot(unanswered_);
     unanswered_ += 1;
+    emit_wait(fiber, answered, false);
     emit_received(fiber.incarnation(),
                   {.api = answered.api,
                    .side = MessageSide::kResponse,
@@ -169,7 +171,17 @@ void Link::emit_denial(sim::Fiber& fiber, wire::ErrorCode error) const {
     fiber.incarnation().emit(ClientRefused{to_string(error)}, {.changed = sim::Changed::kYes});
 }
 
+void Link::emit_wait(sim::Fiber& fiber, const Slot& awaited, bool timed_out) const {
+    const sim::Duration waited = fiber.now() - awaited.sent;
+    if (awaited.used_up || (waited <= kUnrecordedWait && !timed_out)) [[likely]]
+        return;
+    fiber.incarnation().emit(ClientWaited{connection_.remote().host, Awaited::kResponse,
+                                          to_string(awaited.api), waited, timed_out},
+                             {.changed = sim::Changed::kNo});
+}
+
 void Link::time_out(sim::Fiber& fiber, Ticket ticket) {
+    emit_wait(fiber, slot(ticket), true);
     const sim::Address peer = connection_.remote();
     fiber.incarnation().emit(RequestTimedOut{peer.host, peer.port, slot(ticket).correlation_id},
                              {.changed = sim::Changed::kYes});

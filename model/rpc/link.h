@@ -20,6 +20,9 @@
 
 namespace assize::model::rpc {
 
+/// A longer wait for a connection or a response is recorded in the event ClientWaited.
+inline constexpr sim::Duration kUnrecordedWait = sim::Duration::seconds(1);
+
 /// One connection of a client, with its unanswered requests. Responses arrive in the order of the
 /// requests. It has no fiber of its own: one of the waiting fibers receives for all.
 ///
@@ -94,13 +97,14 @@ private:
     struct Slot {
         wire::ApiKey api;
         std::int32_t correlation_id;
+        sim::MonotonicInstant sent;
         sim::Deadline deadline;
         bool used_up = false;
         std::optional<wire::Bytes> answer = std::nullopt;
         sim::kernel::WaitQueue waiters;
 
-        Slot(wire::ApiKey asked, std::int32_t id, sim::Deadline until)
-            : api(asked), correlation_id(id), deadline(until) {}
+        Slot(wire::ApiKey asked, std::int32_t id, sim::MonotonicInstant now, sim::Deadline until)
+            : api(asked), correlation_id(id), sent(now), deadline(until) {}
     };
 
     Slot& slot(Ticket ticket) { return slots_[ticket - first_]; }
@@ -108,6 +112,7 @@ private:
     void receive_until_settled(sim::Fiber& fiber, Ticket ticket, sim::Deadline deadline);
     bool receive_one(sim::Fiber& fiber, sim::Deadline deadline);
     void on_answer(sim::Fiber& fiber, wire::Bytes frame);
+    void emit_wait(sim::Fiber& fiber, const Slot& awaited, bool timed_out) const;
     void drop_used_up();
     void end_turn();
 

@@ -254,7 +254,8 @@ std::optional<CauseGraph> make_cause_graph(
                     : log.kind_of(at).starts_with("message_") ? Kind::kMessage
                                                               : Kind::kDecision,
             .in_witness = witness.contains(at),
-            .label = {fmt::format("{} ms  {}", milliseconds(log[at].at), describer.who(at)),
+            .label = {fmt::format("{} ms  {}", milliseconds(log[at].at, log.time_zero()),
+                                  describer.who(at)),
                       describer.line(at)}};
         if (is_within_send(log, at)) {
             node.label.push_back(describer.who(at + 1) + ": " + describer.line(at + 1));

@@ -96,7 +96,8 @@ std::int32_t Grid::id_width() const {
 std::int32_t Grid::time_width() const {
     std::int32_t widest = width_of("ms", kFlagText, FontWeight::kRegular);
     for (const auto& row : arrangement_.timeline().rows) {
-        widest = std::max(widest, width_of(milliseconds(row.at), kFlagText, FontWeight::kBold));
+        widest = std::max(widest, width_of(milliseconds(row.at, arrangement_.timeline().time_zero),
+                                           kFlagText, FontWeight::kBold));
     }
     return widest;
 }

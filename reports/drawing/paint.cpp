@@ -268,11 +268,12 @@ void Painter::arrows() {
 
 void Painter::arrow(const Arrangement::Wire& wire, const Route& route) {
     const Timeline::Arrow& told = *wire.arrow;
-    std::string tooltip = fmt::format("{} ms {} to {}: {} ({})", milliseconds(told.sent_at),
-                                      clean(timeline_.lanes[told.from_lane].name),
-                                      clean(timeline_.lanes[told.to_lane].name), clean(told.label),
-                                      to_string(told.fate));
-    if (told.arrived) tooltip += fmt::format(", {} ms", milliseconds(told.arrived_at));
+    std::string tooltip = fmt::format(
+        "{} ms {} to {}: {} ({})", milliseconds(told.sent_at, timeline_.time_zero),
+        clean(timeline_.lanes[told.from_lane].name), clean(timeline_.lanes[told.to_lane].name),
+        clean(told.label), to_string(told.fate));
+    if (told.arrived)
+        tooltip += fmt::format(", {} ms", milliseconds(told.arrived_at, timeline_.time_zero));
     picture_.lines.push_back({.from = route.from,
                               .to = route.to,
                               .stroke = wire.style.stroke,
@@ -345,9 +346,9 @@ void Painter::flag(const Arrangement::Flag& flag, std::int32_t left) {
     }
     const bool octagon = flag.style.outline == Outline::kOctagon;
     const std::string where = mark.lane ? clean(timeline_.lanes[*mark.lane].name) + ": " : "";
-    const std::string tooltip =
-        fmt::format("#{} {} ms {}{}", mark.event.value(), milliseconds(timeline_.rows[mark.row].at),
-                    where, clean(mark.text));
+    const std::string tooltip = fmt::format(
+        "#{} {} ms {}{}", mark.event.value(),
+        milliseconds(timeline_.rows[mark.row].at, timeline_.time_zero), where, clean(mark.text));
     picture_.shapes.push_back(
         {.outline = flag.style.outline,
          .box = {left, y - kFlagHeight / 2, flag.width, kFlagHeight},
@@ -372,7 +373,8 @@ void Painter::rulers() {
         const Timeline::Row& one = timeline_.rows[row];
         const std::int32_t y = grid_.y(row, 0);
         const bool same =
-            row > 0 && milliseconds(one.at) == milliseconds(timeline_.rows[row - 1].at);
+            row > 0 && milliseconds(one.at, timeline_.time_zero) ==
+                           milliseconds(timeline_.rows[row - 1].at, timeline_.time_zero);
         const auto colour = same && !one.step ? kGrey : kInk;
         picture_.shapes.push_back(text_at(
             {grid_.ids_right(), y}, Align::kRight,
@@ -380,7 +382,7 @@ void Painter::rulers() {
             {.classes = "event"}));
         picture_.shapes.push_back(
             text_at({grid_.times_right(), y}, Align::kRight,
-                    {.says = milliseconds(one.at),
+                    {.says = milliseconds(one.at, timeline_.time_zero),
                      .size = kFlagText,
                      .weight = one.step ? FontWeight::kBold : FontWeight::kRegular,
                      .colour = colour},

@@ -107,10 +107,10 @@ function clientErrorsTable(account, goTo) {
 function adviceTable(advice) {
   if (!advice.length) return [];
   const code = (text) => element("code", {}, text);
-  return [plainTable("advice", "Configuration that would have prevented or shortened it",
-    ["Where", "Key", "In this run", "Change it to", "Cost"],
+  return [plainTable("advice", "Proposed changes of the configuration",
+    ["Where", "Key", "In this run", "Change it to", "Cost", "Tested"],
     advice.map((each) => [each.where, code(each.key), code(each.present), code(each.proposed),
-                          each.cost]))];
+                          each.cost, each.tested ? "yes" : "no"]))];
 }
 
 // --- Latency.

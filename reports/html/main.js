@@ -41,6 +41,7 @@ function longRunNotice(run, events) {
 
 async function main() {
   const run = JSON.parse(byId("run").textContent);
+  timeZero = run.origin_ns;
   let timeline = null;
   let plots = [];
   const drawPlots = () => {

@@ -20,8 +20,11 @@ const byId = (id) => document.getElementById(id);
 // 4118 as "4,118".
 const grouped = (number) => String(Math.round(number)).replace(/\B(?=(\d{3})+(?!\d))/g, ",");
 
-// Nanoseconds as "2192.880": milliseconds since the run began.
-const moment = (time) => (Math.floor(time / 1000) / 1000).toFixed(3);
+// The time in the trace at which the faults phase starts. All shown times count from there.
+let timeZero = 0;
+
+// A time of the trace, which is in nanoseconds, as milliseconds such as "2192.880".
+const moment = (time) => (Math.floor((time - timeZero) / 1000) / 1000).toFixed(3);
 
 // Nanoseconds as "28 ms", "1.4 s", "300 µs", "12 h".
 function lasting(time) {
@@ -76,3 +79,7 @@ async function copyText(text) {
   document.execCommand("copy");
   area.remove();
 }
+
+// Each piece of advice has its changes, the result of its test, and the options that apply it.
+const adviceParagraphs = (advice) => advice.map(([change, result, options]) =>
+  element("p", {}, `${change} ${result} `, options ? element("code", {}, options) : ""));

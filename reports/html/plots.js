@@ -47,7 +47,11 @@ function showPlots(run, events, faults, describer) {
 // Times are plotted from `origin`, the start of the faults phase, as in the steps.
 function drawPlot([title, rows, names, options], events, faults, end, origin) {
   const canvas = element("div", {class: "canvas"});
-  byId("plots").append(element("div", {class: "plot"}, element("h3", {}, title), canvas));
+  const key = (name, fill) => element("li", {}, element("i", {style: `background:${fill}`}), name);
+  const legend = element("ul", {class: "legend"},
+    ...names.map((name, i) => key(name, options.colors[i % options.colors.length])),
+    faults.length ? key("a fault is active", color("band")) : "");
+  byId("plots").append(element("div", {class: "plot"}, element("h3", {}, title), canvas, legend));
   const bands = faults.map(({from, to}) =>
     [from, to].map((index) => seconds(events.time[index]) - origin));
   return new Dygraph(canvas, rows.map(([time, ...values]) => [time - origin, ...values]), {

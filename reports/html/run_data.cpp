@@ -78,15 +78,18 @@ Json event_groups() {
 
 Json headline_json(const Story& story) {
     const Headline& headline = story.headline;
-    return {{"tone", to_string(headline.tone)},
-            {"label", headline.label},
-            {"property", headline.about ? headline.about->name : ""},
-            {"sentence", headline.sentence},
-            {"line", headline.line()},
-            {"reasons", story.reasons},
-            {"about_steps", story.about_steps},
-            {"clients", story.clients},
-            {"advice", story.advice}};
+    return {
+        {"tone", to_string(headline.tone)},
+        {"label", headline.label},
+        {"property", headline.about ? headline.about->name : ""},
+        {"sentence", headline.sentence},
+        {"line", headline.line()},
+        {"reasons", story.reasons},
+        {"about_steps", story.about_steps},
+        {"clients", story.clients},
+        {"advice", sim::collect<std::vector<std::string>>(story.advice, [](const AdviceText& each) {
+             return std::vector{each.change, each.result, each.arguments};
+         })}};
 }
 
 /// Returns the indexes of the events that the run's timeline shows.

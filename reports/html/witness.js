@@ -20,7 +20,7 @@ function showStory(run, select) {
     element("div", {class: "answer"}, byId("picture"), element("div", {class: "words"},
       paragraphs(headline.reasons),
       part("What clients saw", ...paragraphs(headline.clients)),
-      part("How to prevent it", ...paragraphs(headline.advice)),
+      part("How to prevent it", ...adviceParagraphs(headline.advice)),
       run.title ? element("p", {class: "quiet"}, `Scenario: ${run.title}`) : "")));
   if (!steps.length) return;
   addToWitness(element("ol", {class: "steps"}, steps));

@@ -10,6 +10,7 @@
 #include "reports/json/json_members.h"
 #include "reports/json/json_text.h"
 #include "reports/json/responsibility_json.h"
+#include "reports/json/run_impact_json.h"
 
 namespace assize::reports {
 
@@ -31,7 +32,7 @@ void promise_member(JsonMembers& json, checkers::Promise& promise) {
     promise = is_promised ? checkers::Promise::kPromised : checkers::Promise::kNone;
 }
 
-// Writes or reads a witness as two parallel lists: the event ids and their roles.
+// Writes or reads a witness as parallel lists, one for each field of its steps.
 void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witness) {
     std::vector<sim::EventId> events;
     std::vector<std::string> roles;
@@ -41,12 +42,21 @@ void witness_members(JsonMembers& json, std::vector<checkers::WitnessStep>& witn
     }
     json.required("witness", events);
     json.optional("roles", roles);
-    if (!json.is_reading()) return;
     if (roles.size() > events.size()) {
         json.member("roles").element(events.size()).reject("a text for a step of the witness");
     }
     roles.resize(events.size());
-    for (std::size_t i = 0; i < events.size(); ++i) witness.push_back({events[i], roles[i]});
+    for (std::size_t i = witness.size(); i < events.size(); ++i)
+        witness.push_back({events[i], roles[i]});
+    const auto column = [&]<class T>(const char* name, T checkers::WitnessStep::* member) {
+        std::vector<T> values = sim::collect<T>(witness, member);
+        json.optional(name, values, !witness.empty());
+        for (std::size_t i = 0; i < std::min(values.size(), witness.size()); ++i)
+            witness[i].*member = values[i];
+    };
+    column("step_kinds", &checkers::WitnessStep::kind);
+    column("step_records", &checkers::WitnessStep::record);
+    column("step_offsets", &checkers::WitnessStep::offset);
 }
 
 using Catalogue = std::vector<const checkers::CaveatInfo*>;
@@ -167,6 +177,7 @@ static void members(JsonMembers& json, checkers::ReaderAccount& account) {
     json.required("aborted_reads", account.aborted_reads);
     json.required("longest_delay_ms", account.longest_delay);
     json.required("lag", account.lag);
+    json.optional("busy_ms", account.busy, account.busy > sim::Duration::zero());
     json.optional("expired", account.expired);
     json.optional("removed", account.removed);
     json.optional("real", account.is_real);
@@ -233,179 +244,6 @@ static void members(JsonMembers& json, checkers::DeliverySummary& summary) {
 static void members(JsonMembers& json, checkers::MissingCheck& check) {
     json.required("sentence", check.sentence);
     json.required("lines", check.lines);
-}
-
-static void members(JsonMembers& json, checkers::Advice& advice) {
-    json.required("property", advice.property);
-    json.required("where", advice.where);
-    json.required("key", advice.key);
-    json.required("present", advice.present);
-    json.required("proposed", advice.proposed);
-    json.required("cost", advice.cost);
-}
-
-static void members(JsonMembers& json, checkers::ImpactTotal& total) {
-    json.required("harm", total.impact);
-    json.required("records", total.records);
-    json.required("of", total.of);
-    json.required("what", total.what);
-    json.required("property", total.property);
-    json.required("sentence", total.sentence);
-    json.optional("group", total.group, !total.group.empty());
-}
-
-static void members(JsonMembers& json, checkers::DeletedUnread& deleted) {
-    json.required("limit", deleted.limit);
-    json.required("records", deleted.records);
-}
-
-static void members(JsonMembers& json, checkers::Obstacle& obstacle) {
-    json.required("kind", obstacle.kind);
-    json.required("process", obstacle.process);
-    json.required("subject", obstacle.subject);
-    json.required("cause", obstacle.cause);
-    json.required("fix", obstacle.fix);
-    json.required("from_ns", obstacle.span.from);
-    json.required("to_ns", obstacle.span.to);
-    json.required("first", obstacle.first);
-    json.required("times", obstacle.times);
-}
-
-static void members(JsonMembers& json, checkers::AccessRefusal& refusal) {
-    json.required("principal", refusal.principal);
-    json.required("operation", refusal.operation);
-    json.required("resource", refusal.resource);
-    json.required("reason", refusal.reason);
-    json.required("remedy", refusal.remedy);
-    json.required("times", refusal.times);
-    json.required("first", refusal.first);
-}
-
-static void members(JsonMembers& json, checkers::KeySetting& setting) {
-    json.required("where", setting.where);
-    json.required("key", setting.key);
-    json.required("value", setting.value);
-}
-
-static void members(JsonMembers& json, checkers::ClientError& error) {
-    json.required("client", error.client);
-    json.required("call", error.call);
-    json.required("error", error.error);
-    json.required("topic", error.topic);
-    json.required("cause", error.cause);
-    json.required("settings", error.settings);
-    json.required("times", error.times);
-    json.required("first", error.first);
-    json.required("refusal", error.is_refusal);
-    json.optional("kind", error.kind, error.kind != checkers::ClientErrorKind::kOther);
-}
-
-static void members(JsonMembers& json, checkers::FailedSends& failed) {
-    json.required("error", failed.error);
-    json.required("records", failed.records);
-    json.required("in_log", failed.in_log);
-}
-
-static void members(JsonMembers& json, checkers::PartitionOutage& outage) {
-    json.required("partition", outage.partition);
-    json.required("longest_without_leader_ms", outage.longest_without_leader);
-    json.optional("leaderless_since_ms", outage.leaderless_since);
-    json.required("longest_below_min_isr_ms", outage.longest_below_min_isr);
-    json.optional("below_min_isr_since_ms", outage.below_min_isr_since);
-    json.optional("without_leader_ms", outage.without_leader);
-    json.optional("below_min_isr_ms", outage.below_min_isr);
-    json.required("elections", outage.elections);
-    json.required("unclean_elections", outage.unclean_elections);
-}
-
-static void members(JsonMembers& json, checkers::Outage& outage) {
-    json.required("kind", outage.kind);
-    json.required("subject", outage.subject);
-    json.required("longest_ms", outage.longest);
-    json.required("what", outage.what);
-    json.required("cause", outage.cause);
-    json.required("setting", outage.setting);
-    json.required("times", outage.times);
-}
-
-static void members(JsonMembers& json, checkers::ClientOutage& outage) {
-    json.required("span_ms", outage.span);
-    json.required("client", outage.client);
-    json.required("topic", outage.topic);
-    json.required("partition", outage.partition);
-    json.required("cause", outage.cause);
-    json.optional("activity", outage.activity);
-    json.optional("reason", outage.reason);
-    json.if_any("kind", outage.kind);
-    json.optional("resumes", outage.resumes, !outage.resumes);
-}
-
-static void members(JsonMembers& json, checkers::TopicImpact& topic) {
-    json.required("topic", topic.topic);
-    json.required("lost", topic.lost);
-    json.required("repeated_in_log", topic.repeated_in_log);
-    json.required("processed_twice", topic.processed_twice);
-    json.required("reordered", topic.reordered);
-    json.required("skipped", topic.skipped);
-}
-
-static void members(JsonMembers& json, checkers::LatencySummary& latency) {
-    json.required("period", latency.period);
-    json.required("sends", latency.sends);
-    json.required("median_ms", latency.median);
-    json.required("p99_ms", latency.p99);
-    json.required("worst_ms", latency.worst);
-}
-
-static void members(JsonMembers& json, checkers::Throughput& throughput) {
-    json.required("acknowledged_per_second", throughput.acknowledged_per_second);
-    json.required("processed_per_second", throughput.processed_per_second);
-    json.required("lag", throughput.lag);
-}
-
-static void members(JsonMembers& json, checkers::ThrottledClient& client) {
-    json.required("user", client.user);
-    json.required("client_id", client.client_id);
-    json.required("quota", client.quota);
-    json.required("requests", client.requests);
-    json.required("total_ms", client.total);
-    json.required("longest_ms", client.longest);
-}
-
-static void members(JsonMembers& json, checkers::RunImpact& run_impact) {
-    json.required("sent", run_impact.sent);
-    json.required("acknowledged", run_impact.acknowledged);
-    json.required("unanswered", run_impact.unanswered);
-    json.required("lost", run_impact.lost);
-    json.required("repeated", run_impact.repeated);
-    json.required("reordered", run_impact.reordered);
-    json.required("skipped", run_impact.skipped);
-    json.required("deleted_unread", run_impact.deleted_unread);
-    json.required("failed", run_impact.failed);
-    json.required("outages", run_impact.outages);
-    json.required("elections", run_impact.elections);
-    json.optional("cluster_outages", run_impact.cluster_outages);
-    json.if_any("longest_write_outage", run_impact.longest_write_outage);
-    json.if_any("longest_read_outage", run_impact.longest_read_outage);
-    json.optional("topics", run_impact.topics);
-    json.required("latency", run_impact.latency);
-    json.optional("end_to_end", run_impact.end_to_end);
-    json.optional("rebalances", run_impact.rebalances);
-    json.optional("throughput", run_impact.throughput);
-    json.optional("throttled", run_impact.throttled);
-    json.optional("refusals", run_impact.refusals);
-    json.optional("obstacles", run_impact.obstacles);
-    json.optional("client_errors", run_impact.client_errors);
-    json.optional("restarting_nodes", run_impact.restarting_nodes);
-    json.optional("restarting_consumers", run_impact.restarting_consumers);
-    json.optional("stopped_clients", run_impact.stopped_clients);
-    json.required("harms", run_impact.impacts);
-}
-
-void impact_members(JsonMembers& json, checkers::RunImpact& run_impact,
-                    std::vector<checkers::Advice>& advice) {
-    json.optional("account", run_impact);
-    json.optional("advice", advice);
 }
 
 static void members(JsonMembers& json, checkers::StepPair& pair) {
@@ -488,6 +326,12 @@ static void members(JsonMembers& json, RealTarget& target) {
     json.required("assize_cpu_ns", target.assize_cpu_ns);
 }
 
+static void members(JsonMembers& json, IdleFault& idle) {
+    json.required("fault", idle.fault);
+    json.required("optional", idle.is_optional);
+    json.required("what", idle.what);
+}
+
 static void members(JsonMembers& json, RunSummary& run) {
     schema_member(json);
     json.required("scenario", run.scenario);
@@ -508,6 +352,7 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("cluster", run.cluster);
     json.optional("faults", run.faults);
     json.optional("faults_fired", run.faults_fired, !run.faults_fired.empty());
+    json.optional("idle_faults", run.idle_faults, !run.idle_faults.empty());
     json.if_any("needed_faults", run.needed_faults);
     json.optional("variant", run.bug);
     bool is_checked = run.determinism == Determinism::kChecked;
@@ -522,6 +367,10 @@ static void members(JsonMembers& json, RunSummary& run) {
     json.optional("not_checked", run.verdict.not_checked, is_partial);
     json.optional("has_unscoped_caveat", run.verdict.has_unscoped_caveat);
     impact_members(json, run.verdict.run_impact, run.verdict.advice);
+    json.optional("rejected_advice", run.rejected_advice, !run.rejected_advice.empty());
+    json.optional("time_zero_ms", run.verdict.time_zero);
+    if (run.verdict.time_zero < sim::Instant::origin())
+        json.member("time_zero_ms").reject("a time of the run");
     json.optional("readers", run.verdict.readers);
     json.optional("waits", run.verdict.waits);
     json.if_any("command_failure", run.verdict.command_failure);

@@ -30,7 +30,7 @@ function showEvents(events) {
   keptEvents = [...keptEvents, ...events].slice(-KEPT_EVENTS_MOST);
   patch(byId("event-list"), table(["#Time", "Process", "Event"],
     [...keptEvents].reverse().map(({id, at, who, line}) => element("tr", {"data-key": id},
-      element("td", {class: "number mono"}, inSeconds(at, 3)), cell(who),
+      element("td", {class: "number mono"}, onClock(at, 3)), cell(who),
       element("td", {class: "bytes"}, withArrows(line))))));
 }
 
@@ -47,14 +47,15 @@ function showLanes() {
     const words = text || kind;
     const width = place(end ?? live.timeline.now_ns) - place(begin);
     return element("span", {class: `span ${kind}`, style: `left:${place(begin)}%;width:${width}%`,
-      title: `${words}: from ${inSeconds(begin)}${end === null ? "" : ` to ${inSeconds(end)}`}`},
+      title: `${words}: from ${onClock(begin)}${end === null ? "" : ` to ${onClock(end)}`}`},
       words);
   };
   const unit = 10 ** Math.floor(Math.log10((to - from) / 5));
   const step = unit * [1, 2, 5, 10].find((times) => unit * times * 5 >= to - from);
   const ticks = [];
-  for (let at = Math.ceil(from / step) * step; place(at) < 93; at += step) {
-    ticks.push(element("span", {style: `left:${place(at)}%`}, inSeconds(at, 0)));
+  const first = Math.ceil(sinceZero(from) / step) * step - sinceZero(0);
+  for (let at = first; place(at) < 93; at += step) {
+    ticks.push(element("span", {style: `left:${place(at)}%`}, onClock(at, 0)));
   }
   patch(byId("lanes"), pager, shown.map((name) => element("div", {class: "lane", "data-key": name},
     element("span", {}, clientLabel(name) || "faults"),
@@ -99,10 +100,11 @@ function overLastSecond(rows) {
       .reduce((sum, each) => sum + each[column], 0) / steps));
 }
 
-function drawLivePlot(plot, title, names, rows, options, lineCount) {
+function drawLivePlot(plot, title, names, ofTrace, options, lineCount) {
+  const rows = ofTrace.map(([time, ...values]) => [time + seconds(sinceZero(0)), ...values]);
   // Dygraphs inserts labels as markup, so it gets numbers, and the legend is our own.
   const labels = names.map((_, i) => `line ${i}`);
-  const data = {labels: ["seconds", ...labels], dateWindow: shownTime().map(seconds),
+  const data = {labels: ["seconds", ...labels], dateWindow: shownTime().map(sinceZero).map(seconds),
                 series: Object.fromEntries(labels.map((label, i) =>
                   [label, {color: color(LINE_COLORS[i]), strokePattern: LINE_DASHES[i]}]))};
   if (graphs.has(plot)) {
@@ -134,7 +136,7 @@ function drawFaultBands(context, area, graph) {
   for (const {kind, from, to} of live.timeline.spans) {
     if (kind !== "fault") continue;
     const [left, right] =
-      [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(at)));
+      [from, to ?? live.timeline.now_ns].map((at) => graph.toDomXCoord(seconds(sinceZero(at))));
     context.rect(left, area.y, Math.max(right - left, 1.5), area.h);
   }
   context.fillStyle = color("band");

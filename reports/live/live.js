@@ -8,7 +8,7 @@ const SPEEDS = [0.1, 0.25, 0.5, 1, 2, 5, 10];
 function showClock() {
   const {now_ns: now, paused, speed, scenario, seed} = live.clock;
   patch(byId("what"), `${scenario} · seed ${seed}`);
-  patch(byId("now"), inSeconds(now));
+  patch(byId("now"), onClock(now));
   patch(byId("pause"), paused ? "Resume" : "Pause");
   byId("pause").classList.toggle("primary", paused);
   const speeds = [...new Set([...SPEEDS, speed])].sort((a, b) => a - b);

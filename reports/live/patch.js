@@ -74,6 +74,9 @@ const cell = (...children) => element("td", {}, ...children);
 const numberCell = (value) =>
   element("td", {class: "number"}, value === null ? "–" : grouped(value));
 const counted = (count, noun) => `${grouped(count)} ${noun}${count === 1 ? "" : "s"}`;
+// All shown times count from the start of the faults phase.
+const sinceZero = (time) => time - (live.clock?.time_zero_ns ?? 0);
+const onClock = (time, digits) => inSeconds(sinceZero(time), digits);
 const inSeconds = (time, digits = 1) => `${seconds(time).toFixed(digits)}\u00a0s`;
 
 // Returns "a, b, c and 4 more".

@@ -22,8 +22,8 @@ function showFaultList() {
 function faultProgress({state, reason, hits, began_ns: began, ended_ns: ended}) {
   if (state === "waiting") return reason ? `waiting: ${reason}` : "waiting";
   if (began === null) return "never began";
-  const time = state === "active" ? `since ${inSeconds(began)}`
-                                  : `over at ${inSeconds(ended ?? began)}`;
+  const time = state === "active" ? `since ${onClock(began)}`
+                                  : `over at ${onClock(ended ?? began)}`;
   return `${time} · ${reason ?? counted(hits, "hit")}`;
 }
 

@@ -13,8 +13,8 @@ function showVerdict() {
   byId("story").className = headline.tone;
   patch(byId("story"), element("h1", {}, headline.line), ...paragraphs(headline.reasons),
     story.length ? element("ol", {class: "steps"}, story.map((step, i) => stepItem(step, i))) : "",
-    ...paragraphs(headline.advice), numbers(report));
-  patch(byId("checked"), `all were last checked at ${inSeconds(checked)}`);
+    ...adviceParagraphs(headline.advice), numbers(report));
+  patch(byId("checked"), `all were last checked at ${onClock(checked)}`);
   if (!byId("properties").parentElement.open) return;
   // The events of a witness have no page to link to before the session ends.
   const properties = report.properties.map((each) => ({...each, witness: []}));

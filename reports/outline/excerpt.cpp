@@ -159,6 +159,7 @@ tl::expected<Excerpt, TraceReadError> read_excerpt(const EventLog::Origin& origi
         if (!whole) return tl::unexpected(whole.error());
         excerpt.log = std::move(*whole);
         excerpt.log.set_origin(origin);
+        excerpt.log.set_time_zero(verdict.time_zero);
         return excerpt;
     }
     auto file = TraceFrames::open(origin.file);
@@ -180,6 +181,7 @@ tl::expected<Excerpt, TraceReadError> read_excerpt(const EventLog::Origin& origi
             TraceReadError{TraceReadError::Cause::kDamaged, 0, "the file is cut off"});
     }
     excerpt.log.set_origin(origin);
+    excerpt.log.set_time_zero(verdict.time_zero);
     return excerpt;
 }
 

@@ -57,7 +57,7 @@ std::vector<CaveatLine> caveat_lines(const checkers::PropertyVerdict& property) 
         {"Cause", std::string(caveat.summary)},
         {"Evidence", fmt::format("{}: {}", evidence_in_words(caveat), caveat.reference)}};
     if (is_kafka_bug(caveat)) lines.push_back({"Versions", std::string(caveat.versions)});
-    lines.push_back({"Workaround", std::string(caveat.workaround)});
+    lines.push_back({"Workaround", std::string(caveat.workaround_in_words())});
     const bool is_failure = is_kafka_bug(caveat) || caveat.is_open();
     if (is_failure && property.choice == checkers::CaveatChoice::kNone) {
         lines.push_back({"To accept it", fmt::format("--allow {}", caveat.id)});

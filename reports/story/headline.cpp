@@ -244,37 +244,12 @@ Headline headline_of(const Verdict& verdict) {
     return headline;
 }
 
-bool shows_same_effect(const Verdict& verdict, const Verdict& other) {
-    const Headline headline = headline_of(verdict);
-    if (headline.limit) {
-        return std::ranges::any_of(other.limits, [&](const checkers::LimitVerdict& each) {
-            return each.is_exceeded() && each.limit.measure == headline.limit->limit.measure;
-        });
-    }
-    if (headline.is_about_service) {
-        const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
-        const checkers::ClientOutage* again = longest_outage(other.run_impact);
-        if (!outage || outage->length() <= kOrdinaryFailover)
-            return has_lead(other, lead_of(verdict).kind);
-        return again && again->length() * 4 >= outage->length() * 3;
-    }
-    if (headline.about) {
-        const checkers::PropertyVerdict* again = other.find(headline.about->name);
-        return again && (headline.about->has_violation() ? again->has_violation()
-                                                         : again->status == headline.about->status);
-    }
-    if (!headline.impact) return other.result == verdict.result;
-    return std::ranges::count(other.run_impact.impacts, headline.impact->impact,
-                              &ImpactTotal::impact) > 0;
-}
-
 std::vector<const checkers::Obstacle*> main_obstacles(const Verdict& verdict,
                                                       const Headline& headline) {
     const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
-    const std::string told =
-        (outage ? outage->cause : "") + (headline.about ? headline.about->reason : "");
     const auto rank = [&](const checkers::Obstacle* each) {
-        return std::pair(told.find(each->cause) != told.npos, each->span.length());
+        return std::pair(outage && sim::contains(outage->obstacles, each->first),
+                         each->span.length());
     };
     const bool is_about_outage =
         headline.is_about_service && outage && !has_lead(verdict, Lead::Kind::kLag);
@@ -282,6 +257,12 @@ std::vector<const checkers::Obstacle*> main_obstacles(const Verdict& verdict,
     for (const checkers::Obstacle& each : verdict.run_impact.obstacles) {
         if (is_about_outage &&
             (each.span.to < outage->span.from || outage->span.to < each.span.from))
+            continue;
+        // A short saturation is normal, for example while a follower catches up.
+        if (each.is_saturation() && each.span.length() <= kOrdinaryFailover) continue;
+        // A saturation delays records, but it does not lose or repeat them.
+        if (each.is_saturation() && !headline.is_about_service && headline.impact &&
+            headline.impact->impact < checkers::Impact::kStuck)
             continue;
         const auto same = std::ranges::find(found, each.kind, &checkers::Obstacle::kind);
         if (same == found.end()) {

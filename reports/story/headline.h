@@ -37,10 +37,6 @@ inline bool has_effect(const Headline& headline) {
            (headline.about && headline.about->has_violation());
 }
 
-/// Returns true if the effect in the headline of `verdict` also occurs in `other`. If the effect is
-/// an outage, the outage in `other` must be at least three quarters as long.
-bool shows_same_effect(const checkers::Verdict& verdict, const checkers::Verdict& other);
-
 /// Returns the most important obstacle of each kind. If the headline is about an outage, only the
 /// obstacles during that outage count.
 std::vector<const checkers::Obstacle*> main_obstacles(const checkers::Verdict& verdict,

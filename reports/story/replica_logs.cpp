@@ -24,6 +24,9 @@ void apply_to_replica(ReplicaLog& replica, const StoryEvents& events, std::size_
             replica.ranges.push_back({number(&model::BatchAppended::base), 0,
                                       number(&model::BatchAppended::leader_epoch)});
         replica.ranges.back().end = number(&model::BatchAppended::end);
+    } else if (events.log.is<model::BecameLeader, model::BecameFollower, model::ReplicaStopped>(
+                   event)) {
+        replica.acts_as_leader = kind == model::BecameLeader::kName;
     } else if (kind == model::HighWatermarkMoved::kName) {
         replica.high_watermark = number(&model::HighWatermarkMoved::to);
     } else if (kind == model::LogTruncated::kName) {
@@ -51,13 +54,15 @@ std::map<std::string, ReplicaLog> replica_logs_after(const StoryEvents& events, 
              {model::BatchAppended::kName, model::HighWatermarkMoved::kName,
               model::LogTruncated::kName, model::LogStartMoved::kName, model::LogLoaded::kName,
               model::LogCreated::kName, model::LogRestarted::kName, model::BecameLeader::kName,
-              sim::ProcessDied::kName, sim::ProcessStarted::kName})) {
+              model::BecameFollower::kName, model::ReplicaStopped::kName, sim::ProcessDied::kName,
+              sim::ProcessStarted::kName})) {
         if (event > last) break;
         const std::string process(events.log.process_of(event));
         const std::string_view kind = events.log.kind_of(event);
         if (kind.starts_with("process_")) {
             if (!replicas.contains(process)) continue;
             if (events.text(event, &sim::ProcessDied::death) == "wipe") replicas[process] = {};
+            replicas[process].acts_as_leader = false;
             replicas[process].is_down = kind == sim::ProcessDied::kName;
         } else if (events.describer.partition_of(event) == events.partition) {
             apply_to_replica(replicas[process], events, event);

@@ -22,7 +22,8 @@ struct ReplicaLog {
     std::vector<Range> ranges = {};
     std::int64_t start = 0;  // The log start offset.
     std::int64_t high_watermark = 0;
-    bool is_leader = false;  // True for the broker that most recently became the leader.
+    bool is_leader = false;       // True for the broker that most recently became the leader.
+    bool acts_as_leader = false;  // A replaced leader does so until it learns of its successor.
     bool is_down = false;
 
     std::int64_t end() const { return ranges.empty() ? start : ranges.back().end; }

@@ -47,10 +47,6 @@ void add_evidence(Document& document, const RunSummary& run, const Story& story)
     std::erase_if(rows, [](const Document::Row& row) { return row.back().text.empty(); });
     document.table({}, std::move(rows));
     if (story.steps.empty() || run.folder.empty()) return;
-    document.paragraph(fmt::format(
-        "The event log counts time from the start of the cluster. On that clock, the faults phase "
-        "starts at {} ms.",
-        milliseconds(sim::Instant::at(sim::Duration::nanoseconds(story.origin_ns)))));
     for (std::size_t i = 0; i < story.steps.size(); ++i) {
         if (story.steps[i].events.empty()) continue;
         document.code(fmt::format("Step {}", i + 1),
@@ -140,7 +136,7 @@ Document story_document(const Story& story) {
     document.heading("What clients saw");
     for (const std::string& each : story.clients) document.paragraph(each);
     document.heading("How to prevent it");
-    for (const std::string& each : story.advice) document.paragraph(each);
+    add_advice(document, story.advice);
     return document;
 }
 

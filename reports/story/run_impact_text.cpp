@@ -220,7 +220,8 @@ private:
                             "of {}{}",
                             short_duration(worst.median), short_duration(worst.p99),
                             impact_.end_to_end.size() > 1
-                                ? fmt::format(" {} the faults", to_string(worst.period))
+                                ? fmt::format(", for the records that were sent {} the faults",
+                                              to_string(worst.period))
                                 : ""));
         }
         if (has_load) {
@@ -264,6 +265,10 @@ std::vector<const checkers::Outage*> waits_during(const RunImpact& run_impact,
             each.longest.from < outage.span.to && outage.span.from < each.longest.to;
         const bool is_of_partition =
             each.kind >= OutageKind::kNoLeader && each.kind <= OutageKind::kStalledIsr;
+        // While a partition has no owner, its own state makes no difference.
+        if (is_of_partition && each.longest.to + checkers::kOrdinaryFailover < outage.span.to &&
+            (outage.kind == OutageKind::kDeadMember || outage.kind == OutageKind::kRebalance))
+            continue;
         const bool is_relevant =
             is_of_partition ? each.subject == outage.partition
                             : each.kind == outage.kind || each.kind == OutageKind::kNoController;
@@ -275,8 +280,8 @@ std::vector<const checkers::Outage*> waits_during(const RunImpact& run_impact,
 
 bool is_explained_by(const std::vector<const checkers::Outage*>& waits,
                      const checkers::ClientOutage& outage) {
-    return outage.kind && std::ranges::any_of(waits, [&](const checkers::Outage* each) {
-               return !each->cause.empty() && outage.cause.ends_with(each->cause);
+    return outage.has_one_cause && std::ranges::any_of(waits, [&](const checkers::Outage* each) {
+               return each->kind == outage.kind && each->processes == outage.processes;
            });
 }
 

@@ -126,9 +126,10 @@ private:
     /// same leader epoch.
     static Cell log_cell(const ReplicaLog& replica, const ReplicaLog* final_log) {
         Cell cell{.note = fmt::format("{}, high watermark {}",
-                                      replica.is_down     ? "down"
-                                      : replica.is_leader ? "leader"
-                                                          : "follower",
+                                      replica.is_down           ? "down"
+                                      : !replica.acts_as_leader ? "follower"
+                                      : replica.is_leader       ? "leader"
+                                                                : "still acts as leader",
                                       replica.high_watermark)};
         const auto add = [&](std::int64_t begin, std::int64_t end, std::string detail, Look look) {
             if (begin < end)
@@ -163,6 +164,15 @@ private:
                                         model::LogTruncated::kName, model::LogLoaded::kName,
                                         model::LogCreated::kName, model::LogStartMoved::kName});
         if (!changes.empty() && changes.front() > 0) moments.push_back(changes.front() - 1);
+        // A replaced leader can go on appending, so only its truncation shows all that it loses.
+        const auto truncations = witnessed({model::LogTruncated::kName});
+        if (!truncations.empty() && !moments.empty() && moments.front() < truncations.front()) {
+            const std::string broker(events_.log.process_of(truncations.front()));
+            const std::size_t before = truncations.front() - 1;
+            if (replica_logs_after(events_, moments.front())[broker].end() <
+                replica_logs_after(events_, before)[broker].end())
+                moments = {moments.front(), before};
+        }
         if (moments.empty()) moments = witnessed({model::BatchAppended::kName});
         moments.push_back(last_);
         return panel_of(
@@ -204,11 +214,10 @@ private:
             }
             Cell written;
             for (const auto& [each, role] : events_.witness) {
-                const auto parts = match_pattern("* is written at *", role);
-                if (each > moment || !parts) continue;
-                written.chips.push_back(
-                    {fmt::format("offset {}: {}", parts->back(), parts->front()), sequence_of(each),
-                     each == appends.back() ? Look::kBad : Look::kFollower});
+                if (each > moment || role.kind != checkers::StepKind::kWritten) continue;
+                written.chips.push_back({fmt::format("offset {}: {}", role.offset, role.record),
+                                         sequence_of(each),
+                                         each == appends.back() ? Look::kBad : Look::kFollower});
             }
             return Cells{{"requests", sent}, {"log", written}};
         };
@@ -344,11 +353,12 @@ private:
                          .moments = {""}};
         const auto add = [&](sim::Instant from, const std::string& what, sim::Duration length,
                              const std::string& cause) {
-            const Chip chip{fmt::format("{} for {}", what, short_duration(length)), "",
-                            Look::kWaiting};
+            const std::string note =
+                as_sentence(fmt::format("{} for {}", what, short_duration(length)));
             panel.rows.push_back(
                 {"from " + story_time(from.since_origin().nanoseconds() - events_.origin_ns),
-                 {{{chip}, as_sentence(cause)}}});
+                 {{{}, note + " " + as_sentence(cause)}},
+                 checkers::TimeSpan{from, from + length}});
         };
         const auto all = waits_during(verdict_.run_impact, *outage);
         if (!is_explained_by(all, *outage)) {

@@ -1,6 +1,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,8 @@ struct StatePanel {
     struct Row {
         std::string name;
         std::vector<Cell> cells;
+        /// A period that is drawn above the cells, on the time axis of the lanes.
+        std::optional<checkers::TimeSpan> period = std::nullopt;
     };
 
     std::string title = {};

@@ -1,8 +1,11 @@
 #include "reports/story/step_words.h"
 
+#include <variant>
+
 #include "model/facts.h"
 #include "reports/words/fill.h"
 #include "reports/words/sentences.h"
+#include "sim/disk/facts.h"
 #include "sim/facts.h"
 #include "sim/network/facts.h"
 
@@ -10,15 +13,17 @@ namespace assize::reports {
 
 namespace {
 
+using checkers::StepKind;
+
 /// A sentence template for an event in a story. The first matching row is used. If no row matches,
 /// the story uses the event's line from the event log (reports/words).
 struct StepWords {
     std::string_view kind;  // The event kind. Empty matches any kind.
-    /// The condition, either "field=pattern" or "role=pattern" (see sentences.h for patterns). An
-    /// empty condition always matches.
-    std::string_view when;
-    /// The template. It can use the placeholders of EventWords, and $1 for the text that a wildcard
-    /// in `when` matched.
+    /// The condition: a kind of step, "field=value", or the name of a field that the event must
+    /// have. An empty text always matches.
+    std::variant<std::string_view, StepKind> when;
+    /// The template. It can use the placeholders of EventWords. $1 is the record of the witness
+    /// step, and $2 its offset.
     std::string_view sentence;
     StepRank rank = StepRank::kMajor;
 };
@@ -29,11 +34,11 @@ constexpr StepRank kContinues = StepRank::kContinues;
 
 constexpr StepWords kStepSentences[] = {
     // Producers.
-    {"", "role=* goes out", "", kUntold},
+    {"", StepKind::kFirstRequest, "", kUntold},
     {model::SendInvoked::kName, "", "{who} sends record {value} with acks={acks:acks}", kMinor},
-    {model::SendEnded::kName, "role=* counts as sent", "{who} counts the record as sent",
+    {model::SendEnded::kName, StepKind::kSentWithoutAcks, "{who} counts the record as sent",
      kContinues},
-    {model::SendEnded::kName, "role=* observes *",
+    {model::SendEnded::kName, StepKind::kOffsetObserved,
      "{who} receives the acknowledgement of record {value} for offset {offset}"},
     {model::SendEnded::kName, "outcome=ok",
      "{who} receives the acknowledgement[ for offset {offset}]", kContinues},
@@ -42,17 +47,15 @@ constexpr StepWords kStepSentences[] = {
      "the request of {who} fails with {error}, so it retries"},
     {model::AnswerInvented::kName, "", "a fault makes {who} respond to {api} with {error}"},
     // Logs and replicas.
-    {model::BatchAppended::kName, "role=the marker there: committed",
+    {model::BatchAppended::kName, StepKind::kCommitMarker,
      "{who} writes a commit marker to {of} at offset {base}"},
-    {model::BatchAppended::kName, "role=the marker there: aborted",
-     "{who} writes an abort marker to {of} at offset {base}"},
-    {model::BatchAppended::kName, "role=its transaction is aborted there",
+    {model::BatchAppended::kName, StepKind::kAbortMarker,
      "{who} writes an abort marker to {of} at offset {base}"},
     {model::BatchAppended::kName, "control=true",
      "{who} ends the transaction in {of} at offset {base}"},
-    {model::BatchAppended::kName, "role=* is written at *",
+    {model::BatchAppended::kName, StepKind::kWritten,
      "{who} appends record $1 to {of} at offset $2"},
-    {model::BatchAppended::kName, "role=* writes it at *",
+    {model::BatchAppended::kName, StepKind::kLostRecordWritten,
      "{who} appends a record to {of} at offset $2"},
     {model::BatchAppended::kName, "transactional=true",
      "{who} appends {base..end:offsets} to {of}, as a part of a transaction"},
@@ -80,9 +83,8 @@ constexpr StepWords kStepSentences[] = {
     {model::PartitionChanged::kName, "leader_elected=true",
      "the controller elects {leader:node} as the leader of {of}"},
     {model::PartitionChanged::kName, "", "the ISR of {of} changes to {isr:nodes}"},
-    {"", "role=ISR * -> []", "the ISR becomes empty"},
-    {"", "role=ISR * -> *", "the ISR shrinks from $1 to $2"},
-    {"", "role=elected with that log", "the controller elects a replica that has lost records"},
+    {"", StepKind::kIsrShrunk, "the ISR shrinks to $1"},
+    {"", StepKind::kElectedWithShortLog, "the controller elects a replica that has lost records"},
     {model::ZnodeChanged::kName, "", "ZooKeeper stores a change of {path}", kMinor},
     // Nodes.
     {sim::ProcessDied::kName, "death=crash", "{who} crashes"},
@@ -96,23 +98,23 @@ constexpr StepWords kStepSentences[] = {
     {model::ZkSessionExpired::kName, "", "the ZooKeeper session of {session:session} expires",
      kMinor},
     {model::LogDirectoryFailed::kName, "", "the log directory {path} of {who} goes offline"},
-    {"", "why=*", "{who} stops with an error: $1"},
+    {"", "why", "{who} stops with an error: {why}"},
     {model::MetadataApplied::kName, "", "{who} applies {from..end:offsets} of the metadata log"},
     {model::AclChanged::kName, "removed=true", "the controller removes the ACL"},
     {model::AccessDecided::kName, "allowed=true",
      "{who} still allows {principal} the operation {operation} on {resource}"},
     // Consumers.
-    {"", "role=* is read at *", "{who} finds record $1 at offset $2", kMinor},
-    {model::RecordDelivered::kName, "role=the last record it got",
+    {"", StepKind::kRead, "{who} finds record $1 at offset $2", kMinor},
+    {model::RecordDelivered::kName, StepKind::kLastDelivery,
      "{who} receives offset {offset} of {partition}, and no record after it"},
     {model::RecordDelivered::kName, "",
      "{who} receives record {value} from offset {offset} of {partition}"},
     {model::ReaderAssigned::kName, "", "{who} starts to read {partition}", kMinor},
-    {model::FinalReadEnded::kName, "role=the final read finds more",
+    {model::FinalReadEnded::kName, StepKind::kMoreInLog,
      "the final read finds {from..end:offsets} in {partition}", kMinor},
     {model::FinalReadEnded::kName, "", "the final read of {partition} does not find the record",
      kMinor},
-    {"", "role=again", "{who} processes offset {offset} of {partition} a second time"},
+    {"", StepKind::kProcessedAgain, "{who} processes offset {offset} of {partition} a second time"},
     {model::RecordProcessed::kName, "", "{who} processes offset {offset} of {partition}"},
     {model::RecordTransformed::kName, "", "{who} processes offset {offset} of {partition}"},
     {model::ConsumerPositionSet::kName, "reason=committed",
@@ -156,6 +158,8 @@ constexpr StepWords kStepSentences[] = {
      "{who} learns that transaction {transaction} is [?commit committed][!commit aborted]"},
     {model::TransactionEnded::kName, "",
      "{who} tries to [?commit commit][!commit abort] transaction {transaction}, but gets {error}"},
+    {model::TransactionStateChanged::kName, "reason=it timed out",
+     "{who}, the coordinator, aborts the transaction of {transactional_id} at its timeout"},
     {model::TransactionStateChanged::kName, "",
      "{who}, the coordinator, moves the transaction of {transactional_id} to the state {to}"},
     {model::TransactionMarkersSent::kName, "",
@@ -170,6 +174,16 @@ constexpr StepWords kStepSentences[] = {
     // The deployment and the application.
     {sim::LookupImpaired::kName, "fails=true", "{who} cannot resolve the name of {peer:host}"},
     {sim::LookupImpaired::kName, "", "{who} needs {delay_ns:time} to resolve {peer:host}"},
+    {sim::NetworkSaturated::kName, "",
+     "the network[ link to {peer:host}] of {host:host} is saturated"},
+    {sim::DiskSaturated::kName, "", "the disk of {host:host} is saturated"},
+    {model::QuotaCharged::kName, "", "{who} throttles {peer:host} for {throttle_ns:time}"},
+    {model::ClientWaited::kName, "timed_out=true",
+     "{who} stops waiting for {peer:host}, after {waited_ns:time} without a {awaited}"},
+    {model::ClientWaited::kName, "",
+     "the wait of {who} for {peer:host} ends after {waited_ns:time}", kMinor},
+    {model::CoordinatorLoaded::kName, "",
+     "{who} becomes the coordinator of the group, and starts the session of each member again"},
     {sim::OldAddressUsed::kName, "", "{who} tries to connect to the old address of {peer:host}"},
     {sim::ForgottenConnectionUsed::kName, "",
      "{who} uses its idle connection to {peer:host} again, and gets no response"},
@@ -195,45 +209,45 @@ constexpr StepWords kStepSentences[] = {
     {model::SendsAwaited::kName, "", "the run ends"},
 };
 
-/// Each event of a witness has a role, which says why the event matters. If the role matches a
-/// pattern in this table, the table's sentence is added after the event's own sentence.
-constexpr std::pair<std::string_view, std::string_view> kRoleSentences[] = {
-    {"* without it: UNCLEAN", "The election is unclean, because this broker was not in the ISR."},
-    {"* before retention.ms asks for that", "The records are younger than retention.ms."},
-    {"* is in the log, committed", "A read with read_committed receives it too."},
-    {"has lost records", "It has lost records."},
-    {"before it committed", "It had not committed the offset of that record."},
-    {"before it processed the record", "It had not processed that record."},
-    {"the EndTxn of an earlier transaction", "It belongs to an earlier transaction."},
-    {"it arrives late, and ends this one", "It arrives late, and ends the wrong transaction."},
-    {"the decision is not committed", "Its decision is not replicated yet."},
-    {"this record is not committed", "This change is not replicated yet."},
-    {"it loads the record", "It loads that change nevertheless."},
-    {"it lacks the decision", "Its log does not have the decision."},
-    {"it lacks the partition", "Its log does not list the partition."},
-    {"it is written late", "The request has arrived late."},
-    {"it has not arrived", "The change has not reached this broker."},
-    {"the last state at its coordinator", "The state does not change again."},
-    {"its last change of state", "The state does not change again."},
-    {"from here on the leader has to refuse the batch", "A late batch should now be rejected."},
+/// These sentences follow the event's own sentence, and say why the event is in the witness.
+constexpr std::pair<StepKind, std::string_view> kRoleSentences[] = {
+    {StepKind::kUncleanElection,
+     "The election is unclean, because this broker was not in the ISR."},
+    {StepKind::kDeletedTooYoung, "The records are younger than retention.ms."},
+    {StepKind::kReadAsCommitted, "A read with read_committed receives it too."},
+    {StepKind::kLogShortened, "It has lost records."},
+    {StepKind::kEndedBeforeCommit, "It had not committed the offset of that record."},
+    {StepKind::kEndedBeforeProcessing, "It had not processed that record."},
+    {StepKind::kEarlierEndTxn, "It belongs to an earlier transaction."},
+    {StepKind::kEndsWrongTransaction, "It takes effect late, and ends the wrong transaction."},
+    {StepKind::kUncommittedDecision, "Its decision is not replicated yet."},
+    {StepKind::kUncommittedChange, "This change is not replicated yet."},
+    {StepKind::kChangeLoaded, "It loads that change nevertheless."},
+    {StepKind::kDecisionMissing, "Its log does not have the decision."},
+    {StepKind::kPartitionMissing, "Its log does not list the partition."},
+    {StepKind::kWrittenLate, "The request has arrived late."},
+    {StepKind::kChangeNotArrived, "The change has not reached this broker."},
+    {StepKind::kLastState, "The state does not change again."},
+    {StepKind::kBatchIsLateFromHere, "A late batch should now be rejected."},
 };
 
-std::optional<std::vector<std::string>> matches_of(const StepWords& words, const EventLog& log,
-                                                   std::size_t event, std::string_view role) {
-    if (!words.kind.empty() && words.kind != log.kind_of(event)) return std::nullopt;
-    if (words.when.empty()) return std::vector<std::string>();
-    const std::string_view field = words.when.substr(0, words.when.find('='));
-    const std::string_view pattern = words.when.substr(field.size() + 1);
-    if (field == "role") return match_pattern(pattern, role);
-    const EventLog::Value* value = log.value(event, field);
-    return value ? match_pattern(pattern, log.to_text(*value)) : std::nullopt;
+bool applies_to(const StepWords& words, const EventLog& log, std::size_t event, StepKind kind) {
+    if (!words.kind.empty() && words.kind != log.kind_of(event)) return false;
+    if (const auto* wanted = std::get_if<StepKind>(&words.when)) return *wanted == kind;
+    const std::string_view when = std::get<std::string_view>(words.when);
+    if (when.empty()) return true;
+    const std::size_t equals = when.find('=');
+    const EventLog::Value* value = log.value(event, when.substr(0, equals));
+    return value && (equals == when.npos || log.to_text(*value) == when.substr(equals + 1));
 }
 
-EventSentence main_sentence(const StoryEvents& events, std::size_t event, std::string_view role) {
+EventSentence main_sentence(const StoryEvents& events, std::size_t event,
+                            const checkers::WitnessStep& step) {
     for (const StepWords& words : kStepSentences) {
-        const auto matches = matches_of(words, events.log, event, role);
-        if (!matches) continue;
-        return {with_matches(fill(words.sentence, events.describer, event), *matches), words.rank};
+        if (!applies_to(words, events.log, event, step.kind)) continue;
+        const std::string text = fill(words.sentence, events.describer, event);
+        if (step.offset < 0) return {text, words.rank};
+        return {with_matches(text, {step.record, std::to_string(step.offset)}), words.rank};
     }
     const std::string who = events.describer.who(event);
     return {(who.empty() ? "" : who + ": ") + events.describer.line(event), StepRank::kMajor};
@@ -241,12 +255,14 @@ EventSentence main_sentence(const StoryEvents& events, std::size_t event, std::s
 
 }  // namespace
 
-EventSentence event_sentence(const StoryEvents& events, std::size_t event, std::string_view role) {
-    EventSentence sentence = main_sentence(events, event, role);
-    sentence.text = as_sentence(sentence.text);
-    for (const auto& [pattern, more] : kRoleSentences) {
-        if (match_pattern(pattern, role)) sentence.text.append(" ").append(more);
+EventSentence event_sentence(const StoryEvents& events, std::size_t event,
+                             const checkers::WitnessStep* step) {
+    EventSentence sentence = main_sentence(
+        events, event, step ? *step : checkers::WitnessStep{events.log[event].id, ""});
+    for (const auto& [kind, remark] : kRoleSentences) {
+        if (step && step->kind == kind) sentence.remark = " " + std::string(remark);
     }
+    sentence.text = as_sentence(sentence.text) + sentence.remark;
     return sentence;
 }
 

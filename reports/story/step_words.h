@@ -21,10 +21,11 @@ enum class StepRank : std::uint8_t {
 struct EventSentence {
     std::string text;
     StepRank rank;
+    std::string remark = {};  // The end of `text` that says why the event matters, if any.
 };
 
-/// Returns the sentences for an event. `role` is the event's role in the witness, and is empty if
-/// the event is not in the witness.
-EventSentence event_sentence(const StoryEvents& events, std::size_t event, std::string_view role);
+/// Returns the sentences for an event. `step` is the event's step in the witness, if it has one.
+EventSentence event_sentence(const StoryEvents& events, std::size_t event,
+                             const checkers::WitnessStep* step = nullptr);
 
 }  // namespace assize::reports

@@ -9,6 +9,7 @@
 #include "model/facts.h"
 #include "reports/story/fault_words.h"
 #include "reports/story/replica_logs.h"
+#include "reports/story/run_impact_text.h"
 #include "reports/story/step_words.h"
 #include "reports/trace/timeline.h"
 #include "reports/words/sentences.h"
@@ -31,7 +32,7 @@ public:
         add_reasons_for_stall();
         // An uncaught exception or a fatal error in a real node matters, whatever the result is.
         if (const auto logged = events_.of({"node_error_logged"}); !logged.empty())
-            add(logged.front(), event_sentence(events_, logged.front(), ""));
+            add(logged.front(), event_sentence(events_, logged.front()));
         add_client_error();
         add_deletion();
         story.about_steps = add_faults();
@@ -48,11 +49,9 @@ public:
             candidates_.pop_back();
         while (candidates_.size() > Story::kStepsMost) shorten();
         for (Candidate& each : candidates_) story.steps.push_back(std::move(each.step));
-        // Readers compare the steps of a real run with the logs of its nodes.
-        if (story.steps.empty() || (story.steps.front().at_ns >= 0 && !run_.target)) return;
-        story.about_steps += fmt::format(
-            "{}Times count from the start of the faults phase, which is {} in the event log.",
-            story.about_steps.empty() ? "" : " ", story_time(events_.origin_ns));
+        if (story.steps.empty() || story.steps.front().at_ns >= 0) return;
+        story.about_steps += story.about_steps.empty() ? "" : " ";
+        story.about_steps += "Times count from the start of the faults phase.";
     }
 
 private:
@@ -104,11 +103,9 @@ private:
             const std::string_view kind = events_.log.kind_of(event);
             // Skip faults here, because add_faults() decides which faults become steps.
             if (kind == model::FaultBegan::kName) continue;
-            EventSentence sentence = event_sentence(events_, event, role);
+            EventSentence sentence = event_sentence(events_, event, &role);
             if (const Fault* fault = fault_behind(event)) {
-                const std::size_t stop = sentence.text.find(". ");
-                remark_about(*fault) +=
-                    stop == std::string::npos ? "" : sentence.text.substr(stop + 1);
+                remark_about(*fault) += sentence.remark;
                 continue;
             }
             if (kind.ends_with("_awaited"))
@@ -121,21 +118,85 @@ private:
         }
     }
 
-    /// Returns true if an event during the outage contributed to ending the outage.
-    bool is_part_of_outage(std::size_t event, bool is_read) const {
-        const std::string_view kind = events_.log.kind_of(event);
-        if (kind == model::BrokerFencingChanged::kName)
-            return events_.describer.flag(&model::BrokerFencingChanged::fenced, event);
-        if (kind == model::GroupMemberRemoved::kName) return is_read;
-        if (kind == model::ControllerActivated::kName || kind == model::ZkSessionExpired::kName)
-            return true;
-        if (kind == model::PartitionAssigned::kName && !is_read) return false;
-        // If a group or transaction coordinator caused the outage, changes of the partition's
-        // leader and ISR did not help to end it.
-        if (kind != model::PartitionAssigned::kName &&
-            events_.outage->kind >= checkers::OutageKind::kNoGroupCoordinator)
-            return false;
-        return events_.describer.partition_of(event) == events_.partition;
+    /// Returns true if faults have hit the process, and the effect needs none of them.
+    bool has_only_unneeded_faults(std::string_view process) const {
+        if (!run_.needed_faults) return false;
+        bool is_hit = false;
+        for (const Fault& each : events_.faults) {
+            if (!sim::contains(each.targets, process)) continue;
+            if (sim::contains(*run_.needed_faults, each.number)) return false;
+            is_hit = true;
+        }
+        return is_hit;
+    }
+
+    /// Returns true if the recorded cause of the outage, or of a part of it, names the broker.
+    bool is_in_cause(std::int64_t broker) const {
+        const std::string name = events_.describer.node_name(broker);
+        const auto names_it = [&](const auto* each) {
+            return sim::contains(each->processes, name);
+        };
+        return !has_only_unneeded_faults(name) &&
+               (names_it(events_.outage) || std::ranges::any_of(parts_of_outage(), names_it));
+    }
+
+    std::vector<const checkers::Outage*> parts_of_outage() const {
+        return waits_during(run_.verdict.run_impact, *events_.outage);
+    }
+
+    /// Returns true if an IsrCommitted event adds or removes a broker that matters for the outage.
+    bool changes_isr(std::size_t event) const {
+        const auto all =
+            events_.of_partition({model::BecameLeader::kName, model::IsrCommitted::kName});
+        const auto own = std::ranges::lower_bound(all, event);
+        if (own == all.begin()) return false;
+        const auto before = *events_.log.numbers(*std::prev(own), "isr");
+        const auto after = *events_.log.numbers(event, "isr");
+        const auto matters = [&](std::int64_t broker) {
+            return sim::contains(before, broker) != sim::contains(after, broker) &&
+                   !has_only_unneeded_faults(events_.describer.node_name(broker));
+        };
+        return std::ranges::any_of(before, matters) || std::ranges::any_of(after, matters);
+    }
+
+    /// Returns true if an event during the outage belongs to the state that caused the outage.
+    bool is_part_of_outage(std::size_t event) const {
+        using enum checkers::OutageKind;
+        const EventLog& log = events_.log;
+        const std::optional<checkers::OutageKind> kind = events_.outage->kind;
+        const bool is_of_group =
+            kind == kDeadMember || kind == kRebalance || kind == kNoGroupCoordinator;
+        const bool is_of_partition =
+            kind == kNoLeader || kind == kBelowMinIsr || kind == kStalledIsr;
+        if (log.is<model::BrokerFencingChanged>(event)) {
+            return kind && events_.describer.flag(&model::BrokerFencingChanged::fenced, event) &&
+                   is_in_cause(events_.number(event, &model::BrokerFencingChanged::broker));
+        }
+        if (log.is<model::GroupMemberRemoved>(event))
+            return is_of_group && events_.outage->client == "group " + events_.text(event, "group");
+        if (log.is<model::ControllerActivated>(event))
+            return kind && std::ranges::count(parts_of_outage(), kNoController,
+                                              &checkers::Outage::kind) > 0;
+        if (log.is<model::ZkSessionExpired>(event)) return is_of_partition;
+        if (events_.describer.partition_of(event) != events_.partition) return false;
+        if (log.is<model::PartitionAssigned>(event))
+            return events_.outage->activity == checkers::Activity::kRead;
+        return is_of_partition && (log.is<model::BecameLeader>(event) || changes_isr(event));
+    }
+
+    /// Adds the events that the recorded causes describe, such as a timeout.
+    void add_recorded_events(const checkers::ClientOutage& outage) {
+        std::vector<sim::EventId> ids = outage.events;
+        // A producer that waits also keeps its transaction open.
+        for (const checkers::Outage& each : run_.verdict.run_impact.cluster_outages) {
+            if (each.subject == outage.client &&
+                overlap(each.longest, outage.span) > sim::Duration::zero())
+                ids.insert(ids.end(), each.events.begin(), each.events.end());
+        }
+        for (const sim::EventId id : ids) {
+            if (const auto event = events_.log.find(id))
+                add(*event, event_sentence(events_, *event));
+        }
     }
 
     /// Adds a step for the transaction marker that ended the wait. Every replica appends this
@@ -149,7 +210,7 @@ private:
                 last = each;
         }
         if (last && wait.to - events_.log[*last].at < sim::Duration::seconds(1))
-            add(*last, event_sentence(events_, *last, ""));
+            add(*last, event_sentence(events_, *last));
     }
 
     /// Returns the outage that the steps describe, or null if they describe no outage. A story
@@ -174,9 +235,10 @@ private:
                          model::PartitionAssigned::kName})) {
             const sim::Instant at = events_.log[event].at;
             if (at < outage->span.from || at > outage->span.to) continue;
-            if (is_part_of_outage(event, is_read) && ++of_kind[events_.log.kind_of(event)] <= 2)
-                add(event, event_sentence(events_, event, ""));
+            if (is_part_of_outage(event) && ++of_kind[events_.log.kind_of(event)] <= 2)
+                add(event, event_sentence(events_, event));
         }
+        add_recorded_events(*outage);
         if (outage->kind == checkers::OutageKind::kOpenTransaction) add_last_marker(outage->span);
         const bool lasts = outage->span.to >= events_.log[events_.log.size() - 1].at;
         const std::string sentence = fmt::format(
@@ -222,7 +284,7 @@ private:
         const auto failures = events_.of(
             {model::NodeFailed::kName, model::KraftFailed::kName, model::ControllerFailed::kName,
              model::MetadataRefused::kName, model::LogDirectoryFailed::kName});
-        if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front(), ""));
+        if (!failures.empty()) add(failures.front(), event_sentence(events_, failures.front()));
     }
 
     /// Uses the remaining steps for the stops of nodes that no fault names, such as those in a
@@ -234,6 +296,7 @@ private:
             const std::string_view name = events_.log.process_of(event);
             if (candidates_.size() >= Story::kStepsMost) return;
             if (!name.starts_with("broker-") && !name.starts_with("controller-")) continue;
+            if (has_only_unneeded_faults(name)) continue;
             const auto is_its_own = [&](std::size_t each) {
                 return events_.log.process_of(each) == name &&
                        std::abs(events_.time(event) - events_.time(each)) < kMoment;
@@ -245,15 +308,16 @@ private:
             });
             const std::size_t told = failure == failures.end() ? event : *failure;
             if (!is_told || told != event)
-                add(told, {event_sentence(events_, told, "").text, StepRank::kMinor});
+                add(told, {event_sentence(events_, told).text, StepRank::kMinor});
         }
     }
 
     void add_obstacles() {
         for (const checkers::Obstacle* each : main_obstacles(run_.verdict, headline_)) {
             const auto event = events_.log.find(each->first);
-            if (!event) continue;
-            EventSentence sentence = event_sentence(events_, *event, "");
+            if (!event || (!each->is_saturation() && has_only_unneeded_faults(each->process)))
+                continue;
+            EventSentence sentence = event_sentence(events_, *event);
             if (each->times > 1)
                 sentence.text += fmt::format(" This happens {} times.", each->times);
             add(*event, std::move(sentence));
@@ -298,9 +362,11 @@ private:
     /// Adds a step for the deletion of records that a consumer had not read yet. This is needed if
     /// there is no witness (the events that show a violation) from which the step could come.
     void add_deletion() {
-        if (!events_.witness.empty() || run_.verdict.run_impact.deleted_unread.empty()) return;
+        const bool is_skip =
+            headline_.impact && headline_.impact->impact == checkers::Impact::kSkipped;
+        if (!is_skip || headline_.about || run_.verdict.run_impact.deleted_unread.empty()) return;
         const auto moves = events_.of_partition({model::LogStartMoved::kName});
-        if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front(), ""));
+        if (!moves.empty()) add(moves.front(), event_sentence(events_, moves.front()));
     }
 
     /// Returns the start and the end of the period that the story's main steps cover, as trace
@@ -366,38 +432,15 @@ private:
         return fmt::format(" It is the only replica that has {}.", offsets_in_words(others, own));
     }
 
-    /// Returns true if the fault stopped a process at the start of the outage, and the outage's
-    /// cause names that process. Such a fault can be missing from the needed faults. This happens
-    /// if an earlier fault caused a similar outage, so the run has an outage even without this
-    /// fault.
-    bool starts_outage(const Fault& fault) const {
-        const checkers::ClientOutage* outage = told_outage();
-        if (!outage || !fault.stops_targets) return false;
-        const std::int64_t start = outage->span.from.since_origin().nanoseconds();
-        return std::abs(events_.time(fault.began) - start) < 10 * kMoment &&
-               std::ranges::any_of(
-                   fault.targets,
-                   [&](const std::string& name) {
-                       return outage->cause.find(name + " was down") != std::string::npos;
-                   });
-    }
-
     /// Adds the faults as steps. Returns a remark that says how the faults were selected.
     std::string add_faults() {
         if (events_.faults.empty()) return "";
         for (const Fault* each : run_.needed_faults ? needed_faults() : active_faults())
             remark_about(*each);
-        for (const Fault& each : events_.faults) {
-            if (starts_outage(each)) remark_about(each);
-        }
         for (const auto& [place, remark] : remarks_) {
             const Fault* fault = &events_.faults[place];
-            std::string text = fault_sentence(events_, *fault);
-            // `text` describes the fault first, and then the restart, if any. Insert the additional
-            // sentences between the two, because they describe the moment of the fault.
-            text.insert(text.find(". ") == text.npos ? text.size() : text.find(". ") + 1,
-                        unreplicated_at(*fault) + remark);
-            add(fault->began, {std::move(text), StepRank::kMajor});
+            add(fault->began, {fault_sentence(events_, *fault, unreplicated_at(*fault) + remark),
+                               StepRank::kMajor});
             candidates_.back().step.faults = {fault->number};
             const bool is_on_process =
                 fault->stops_targets ||
@@ -405,9 +448,10 @@ private:
             if (is_on_process && !fault->targets.empty())
                 candidates_.back().step.process = fault->targets.front();
         }
-        if (run_.needed_faults)
-            return run_.needed_faults->empty() ? "The run has the same result without its faults."
-                                               : "";
+        if (run_.needed_faults && run_.needed_faults->empty())
+            return "The same effect also occurs without the faults.";
+        if (run_.needed_faults && remarks_.size() < events_.faults.size())
+            return "Without the other faults, a further run had about the same effect.";
         if (remarks_.size() == events_.faults.size()) return "";
         return fmt::format("The steps show {} of the {} faults, chosen by their times.{}",
                            remarks_.size(), events_.faults.size(),
@@ -421,13 +465,8 @@ private:
         StoryStep& first = candidates_[second - 1].step;
         const StoryStep next = candidates_[second].step;
         const bool is_later = next.at_ns - first.at_ns >= kMoment;
+        if (is_later) first.sentence += fmt::format(" At {}:", story_time(next.at_ns));
         first.sentence += " " + next.sentence;
-        if (is_later) {
-            const std::size_t start = first.sentence.size() - next.sentence.size();
-            const std::size_t stop = next.sentence.find(". ");
-            first.sentence.insert(start + std::min(stop, next.sentence.size() - 1),
-                                  fmt::format(" (at {})", story_time(next.at_ns)));
-        }
         first.events.insert(first.events.end(), next.events.begin(), next.events.end());
         first.faults.insert(first.faults.end(), next.faults.begin(), next.faults.end());
         candidates_[second - 1].rank = StepRank::kMajor;

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <cstdlib>
-#include <tuple>
 
 #include "checkers/core/property_table.h"
 #include "model/facts.h"
@@ -28,16 +27,16 @@ void add_sentence(Sentences& all, std::string_view clause) {
     if (!sentence.empty() && !sim::contains(all, sentence)) all.push_back(sentence);
 }
 
-/// Returns the client that a quota throttled the longest, if this throttling can explain the
-/// longest outage. The client's total throttle time must be at least as long as the outage.
-/// Otherwise returns null.
-const checkers::ThrottledClient* throttled_client(const checkers::Verdict& verdict,
-                                                  const Headline& headline) {
-    const auto& all = verdict.run_impact.throttled;
-    const checkers::ClientOutage* outage = longest_outage(verdict.run_impact);
-    if (!headline.is_about_service || all.empty() || !outage || outage->kind) return nullptr;
-    const auto most = std::ranges::max_element(all, {}, &checkers::ThrottledClient::total);
-    return most->total >= outage->length() ? &*most : nullptr;
+void add_cause_of_lag(Sentences& all, const checkers::Verdict& verdict) {
+    const checkers::Lead lead = lead_of(verdict);
+    if (lead.kind != checkers::Lead::Kind::kLag) return;
+    const checkers::ReaderAccount& reader = *lead.reader;
+    if (reader.busy * 2 < reader.longest_delay) return;
+    add_sentence(
+        all,
+        fmt::format(
+            "while one record waited for {}, the application spent {} on processing other records",
+            short_duration(reader.longest_delay), short_duration(reader.busy)));
 }
 
 void add_cause(Sentences& all, const Headline& headline) {
@@ -150,98 +149,6 @@ std::string why_not_failed(const checkers::Verdict& verdict, const Headline& hea
     return is_strict_relevant ? reason + ". --strict makes this a failure" : reason;
 }
 
-std::string change_in_words(const checkers::Advice& advice, const std::vector<std::string>& where) {
-    // These two settings hold lists of addresses, but the advice has only the number of servers. So
-    // we cannot use the usual sentence "Set key=value".
-    if (advice.key == "controller.quorum.voters" || advice.key == "zookeeper.connect") {
-        return fmt::format("Run the quorum on {} instead of {} (see {}).", advice.proposed,
-                           advice.present, advice.key);
-    }
-    if (advice.present == "not used")
-        return fmt::format("Use {} in {}.", advice.key, listed(where));
-    if (advice.proposed == advice.where && where.size() > 1)
-        return fmt::format("Give {} their own {}.", listed(where), advice.key);
-    const bool is_general =
-        advice.where == "brokers" || advice.where == "controllers" || advice.where == "cluster";
-    return fmt::format("Set {}={} on {}{} (it is {} now).", advice.key, advice.proposed,
-                       is_general ? "the " : "", listed(where),
-                       advice.present.empty() ? "not set" : advice.present);
-}
-
-/// Adds the caveat's workaround to the advice. If the caveat is a Kafka bug, the workaround goes at
-/// the start of the list. Other workarounds are generic, so they go after the advice that is
-/// specific to this run.
-void add_workaround(Sentences& all, const checkers::Verdict& verdict,
-                    const checkers::CaveatInfo& caveat) {
-    const auto is_repeated = [&](const checkers::Advice& each) {
-        return caveat.workaround.find(each.key + "=" + each.proposed) != std::string_view::npos;
-    };
-    if (caveat.workaround.empty() || std::ranges::any_of(verdict.advice, is_repeated)) return;
-    for (const std::string& each : all) {
-        if (each.find(caveat.workaround) != each.npos) return;
-    }
-    const bool is_bug = caveat.kind == checkers::CaveatKind::kKafkaBug;
-    all.insert(is_bug ? all.begin() : all.end(), as_sentence(caveat.workaround));
-}
-
-/// Advice for client errors whose fix depends on the application. This advice cannot propose a
-/// specific value.
-struct ErrorAdvice {
-    checkers::ClientErrorKind kind;
-    // A Kafka setting. This advice is omitted if other advice already names the setting.
-    std::string_view key;
-    std::string_view advice;  // "{}" is replaced by the client's name.
-};
-
-constexpr ErrorAdvice kErrorAdvice[] = {
-    {checkers::ClientErrorKind::kLatePoll, "max.poll.",
-     "Lower max.poll.records or raise max.poll.interval.ms on {}, so that it finishes the records "
-     "of each poll() in time. Cost: more commits, or a longer wait for a member that hangs."},
-    {checkers::ClientErrorKind::kNoRetries, "retries",
-     "Allow retries on {}, together with enable.idempotence=true. Cost: a send can take up to "
-     "delivery.timeout.ms."},
-    {checkers::ClientErrorKind::kDeliveryTimeout, "delivery.timeout.ms",
-     "Raise delivery.timeout.ms on {} above the length of the outage. Cost: the application "
-     "learns of a failure later."},
-    {checkers::ClientErrorKind::kAborted, "flush()",
-     "Kafka reports such sends as failed by design. If {} must not see these errors, call flush() "
-     "before it aborts."},
-    {checkers::ClientErrorKind::kReplaced, "transactional.id",
-     "If {} is meant to continue, give the newer producer its own transactional.id."},
-};
-
-void add_advice_without_values(Sentences& all, const checkers::Verdict& verdict,
-                               const Headline& headline) {
-    using checkers::Impact;
-    const bool is_repeated = headline.impact && headline.impact->impact == Impact::kRepeated;
-    if (!is_repeated && !headline.is_about_service) return;
-    for (const checkers::ClientError& error : verdict.run_impact.client_errors) {
-        for (const ErrorAdvice& row : kErrorAdvice) {
-            const auto has_key = [&](const std::string& each) {
-                return each.find(row.key) != each.npos;
-            };
-            const bool concerns_result =
-                error.call == "commit" || (headline.is_about_service && error.call == "send");
-            if (concerns_result && error.kind == row.kind && std::ranges::none_of(all, has_key))
-                all.push_back(fmt::format(fmt::runtime(row.advice), error.client));
-        }
-    }
-    if (const checkers::ThrottledClient* client = throttled_client(verdict, headline))
-        all.insert(all.begin(),
-                   fmt::format("Raise the quota {}, or reduce the traffic. Cost: other "
-                               "clients get a smaller share.",
-                               client->quota));
-    const bool is_allowed_repeat = is_repeated && headline.about && !headline.about->caveat &&
-                                   headline.about->promise != checkers::Promise::kPromised &&
-                                   std::ranges::count(verdict.groups, headline.impact->group,
-                                                      &checkers::GroupSummary::group) > 0;
-    if (all.empty() && is_allowed_repeat) {
-        all.emplace_back(
-            "No setting prevents all such duplicates. Make the processing idempotent, or write its "
-            "results and the offsets in one transaction.");
-    }
-}
-
 /// Explains why retention deleted unread records too early, and adds advice. Retention computes the
 /// age of a record from its timestamp. This function handles timestamps that are clearly wrong,
 /// because they make the records appear older than the run.
@@ -263,8 +170,9 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
         // omit the following advice, because the producer's timestamps were correct.
         if (!verdict.caveats().empty()) return;
         story.advice.insert(story.advice.begin(),
-                            "Correct the timestamps that the producer sets, or set "
-                            "message.timestamp.type=LogAppendTime on the topic.");
+                            {"Correct the timestamps that the producer sets, or set "
+                             "message.timestamp.type=LogAppendTime on the topic.",
+                             kNotTested});
         return;
     }
 }
@@ -274,12 +182,16 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
 std::vector<std::string> reasons_for(const RunSummary& run, const Headline& headline) {
     Sentences all;
     const checkers::ClientOutage* outage = longest_outage(run.verdict.run_impact);
-    if (headline.is_about_service && !headline.limit && outage &&
-        outage->length() > kOrdinaryFailover)
-        add_sentence(all, outage->cause);
-    if (const checkers::ThrottledClient* client = throttled_client(run.verdict, headline))
-        add_sentence(all, in_words(*client));
+    const bool tells_outage = headline.is_about_service && !headline.limit && outage &&
+                              outage->length() > kOrdinaryFailover;
+    if (tells_outage) add_sentence(all, outage->cause);
+    add_cause_of_lag(all, run.verdict);
     add_cause(all, headline);
+    for (const checkers::Obstacle* each : main_obstacles(run.verdict, headline)) {
+        if (each->is_saturation() &&
+            !(tells_outage && sim::contains(outage->obstacles, each->first)))
+            add_sentence(all, each->cause);
+    }
     add_responsible(all, run.verdict, headline);
     add_other_effects(all, run.verdict, headline);
     add_unknowns(all, run.verdict, headline);
@@ -308,50 +220,16 @@ std::string exit_code_sentence(const RunSummary& run, const Headline& headline) 
                                    : "the result is undecided");
 }
 
-/// Returns one paragraph for each change that would have prevented the result, with its cost.
-/// Returns nothing for a run in which nothing went wrong.
-std::vector<std::string> advice_for(const checkers::Verdict& verdict, const Headline& headline) {
-    Sentences all;
-    if (headline.tone == Tone::kGood) return all;
+/// Returns the advice for a run. Returns nothing for a run in which nothing went wrong.
+std::vector<AdviceText> advice_for(const RunSummary& run, const Headline& headline) {
+    if (headline.tone == Tone::kGood) return {};
     // Advice about settings assumes a client that follows the protocol.
-    const PropertyVerdict* failure = failure_with_party(verdict, headline);
+    const PropertyVerdict* failure = failure_with_party(run.verdict, headline);
     if (failure && !failure->caveat && failure->responsible->party == checkers::Party::kLibrary)
         return {
-            "Try the newest release of the client library. If it also fails, report this run to "
-            "its maintainers."};
-    const auto& refusals = verdict.run_impact.refusals;
-    if (!refusals.empty()) {
-        const std::string& fix =
-            std::ranges::max_element(refusals, {}, &checkers::AccessRefusal::times)->remedy;
-        add_sentence(all, fix);
-        // If the advice ends with a Kafka shell command, remove the final full stop. Otherwise the
-        // user might copy the full stop as part of the command.
-        if (fix.find("kafka-") != fix.npos) all.back().pop_back();
-    }
-    bool has_own_fix = !refusals.empty();
-    for (const checkers::Obstacle* each : main_obstacles(verdict, headline)) {
-        add_sentence(all, each->fix);
-        has_own_fix |= headline.about && headline.about->reason == each->cause;
-    }
-    const auto change = [](const checkers::Advice& each) {
-        // Advice entries with equal tuples are merged into one sentence. If the proposed value is
-        // the client's own name, the tuple omits it, so that the entries of different clients are
-        // equal.
-        return std::tuple(each.key, each.proposed == each.where ? "" : each.proposed, each.present,
-                          each.cost);
-    };
-    for (const checkers::Advice& advice : verdict.advice) {
-        std::vector<std::string> where;
-        for (const checkers::Advice& each : verdict.advice) {
-            if (change(each) == change(advice) && !sim::contains(where, each.where))
-                where.push_back(each.where);
-        }
-        add_sentence(all, fmt::format("{} Cost: {}", change_in_words(advice, where), advice.cost));
-    }
-    if (!has_own_fix && headline.about && headline.about->caveat)
-        add_workaround(all, verdict, *headline.about->caveat);
-    add_advice_without_values(all, verdict, headline);
-    return all;
+            {"Try the newest release of the client library. If it also fails, report this run "
+             "to its maintainers."}};
+    return advice_in_words(run, headline);
 }
 
 }  // namespace
@@ -379,7 +257,7 @@ Story make_story(const RunSummary& run, const StoryEvents& events) {
     if (about && events.witness.empty() && told.find(about->summary) == std::string::npos)
         story.reasons.insert(story.reasons.begin(), as_sentence(about->summary));
     story.clients = seen_by_clients(run.verdict, told);
-    story.advice = advice_for(run.verdict, story.headline);
+    story.advice = advice_for(run, story.headline);
     add_old_timestamps(story, run.verdict, events);
     return story;
 }

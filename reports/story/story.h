@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "reports/story/advice_text.h"
 #include "reports/story/headline.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
@@ -38,9 +39,9 @@ struct Story {
     /// A remark on how the faults in the steps were selected. Empty if no remark is needed.
     std::string about_steps = {};
     std::vector<std::string> clients = {};  // The effects that clients saw.
-    std::vector<std::string> advice = {};   // Each entry describes a change and its cost.
-    std::int64_t origin_ns = 0;             // The trace time at which the faults phase started.
-    std::string partition = {};             // The partition that the story is about, if any.
+    std::vector<AdviceText> advice = {};
+    std::int64_t origin_ns = 0;  // The trace time at which the faults phase started.
+    std::string partition = {};  // The partition that the story is about, if any.
 };
 
 /// Explains a run. The log may be empty or an excerpt. A step is omitted if its events are missing

@@ -15,13 +15,11 @@ StoryEvents::StoryEvents(const EventLog& events, const checkers::Verdict& verdic
         if (by_kind_.size() <= kind) by_kind_.resize(kind + 1);
         by_kind_[kind].push_back(i);
     }
-    for (const std::size_t each : of({model::PhaseBegan::kName})) {
-        if (text(each, &model::PhaseBegan::phase) == "faults") origin_ns = time(each);
-    }
+    origin_ns = verdict.time_zero.since_origin().nanoseconds();
     find_faults();
     if (headline.about) {
         for (const checkers::WitnessStep& step : headline.about->witness) {
-            if (const auto event = log.find(step.event)) witness.emplace_back(*event, step.role);
+            if (const auto event = log.find(step.event)) witness.emplace_back(*event, step);
         }
     }
     outage = find_outage(verdict.run_impact);

@@ -54,7 +54,7 @@ public:
     std::vector<Fault> faults;   // Sorted by start time.
     /// The index and the role of each event in the headline's witness. Events that are missing from
     /// the log are omitted.
-    std::vector<std::pair<std::size_t, std::string>> witness;
+    std::vector<std::pair<std::size_t, checkers::WitnessStep>> witness;
     /// The outage that the story explains. Null if it explains only a witness.
     const checkers::ClientOutage* outage = nullptr;
     std::string partition;  // The partition that the story is about, if any.

@@ -3,9 +3,11 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 
 #include "reports/drawing/palette.h"
 #include "reports/drawing/text.h"
+#include "reports/story/backlog_plot.h"
 #include "reports/story/story_lanes.h"
 #include "reports/trace/timeline.h"
 
@@ -21,6 +23,7 @@ constexpr std::int32_t kStoryBarsLeft = 126;
 constexpr std::int32_t kStoryBarHeight = 16;
 constexpr std::int32_t kStoryLanePitch = 21;
 constexpr std::int32_t kMarkerSize = 16;
+constexpr std::int32_t kPlotHeight = 62;
 
 struct LookStyle {
     std::string_view fill;
@@ -46,11 +49,11 @@ constexpr std::string_view kToneInks[] = {kGreenText, "#B3261E", "#7A5A00"};  //
 class TimeAxis {
 public:
     /// Requires: `times` is sorted, and not empty.
-    explicit TimeAxis(const std::vector<std::int64_t>& times) {
+    TimeAxis(const std::vector<std::int64_t>& times, bool may_fold) {
         constexpr std::int64_t kLeastSpan = 20'000'000;
         const std::int64_t whole = times.back() - times.front();
         std::int64_t span = std::max(whole, kLeastSpan);
-        for (std::size_t i = 1; i < times.size(); ++i) {
+        for (std::size_t i = 1; may_fold && i < times.size(); ++i) {
             const std::int64_t gap = times[i] - times[i - 1];
             const std::int64_t rest = whole - gap;
             if (gap < 4 * rest || rest < 25 * kLeastSpan) continue;
@@ -115,10 +118,10 @@ public:
         paint_panel(state_panel_of(story_, run_.verdict, events_));
         y_ += 6;
         for (std::size_t i = 0; i < std::min<std::size_t>(story_.advice.size(), 3); ++i) {
-            paragraph(
-                kStoryLeft,
-                {(i == 0 ? "To prevent it: " : "") + story_.advice[i], 9, FontWeight::kBold, kInk},
-                3);
+            const AdviceText& advice = story_.advice[i];
+            const char* lead = i == 0 && !advice.result.empty() ? "To prevent it: " : "";
+            paragraph(kStoryLeft, {lead + advice.change, 9, FontWeight::kBold, kInk}, 5);
+            paragraph(kStoryLeft, {advice.result, 9, FontWeight::kRegular, kInk}, 3);
         }
         paragraph(kStoryLeft, {run_.reproduce, 8, FontWeight::kRegular, kGreyText}, 2);
         picture_.width = kStoryWidth;
@@ -188,18 +191,58 @@ private:
         if (events_.outage)
             times.push_back(events_.outage->span.from.since_origin().nanoseconds() -
                             story_.origin_ns);
+        if (checkers::lead_of(run_.verdict).kind == checkers::Lead::Kind::kLag) times.clear();
         if (times.size() < 2)
             times.insert(times.end(), {0, events_.time(events_.log.size() - 1) - story_.origin_ns});
         std::ranges::sort(times);
         return times;
     }
 
+    /// The length of a wait is the point of its picture, so no part of it is cut out.
+    TimeAxis time_axis() const { return {key_times(), plot_.points.empty() && !events_.outage}; }
+
+    /// Draws the value at each column of the axis, and the legend above it.
+    void paint_plot(const TimeAxis& axis) {
+        std::map<std::int32_t, std::int64_t> columns;
+        std::int64_t most = 1;
+        for (std::size_t i = 0; i < plot_.points.size(); ++i) {
+            const auto [time, count] = plot_.points[i];
+            const std::int64_t until =
+                i + 1 < plot_.points.size()
+                    ? plot_.points[i + 1].first
+                    : events_.time(events_.log.size() - 1) - story_.origin_ns;
+            const std::int32_t end = std::min(axis.x(until), kStoryRight);
+            for (std::int32_t x = axis.x(time); x < end; ++x) columns[x] = count;
+            if (kStoryBarsLeft < end && axis.x(time) < kStoryRight) most = std::max(most, count);
+        }
+        label({kStoryBarsLeft, y_, kStoryRight - kStoryBarsLeft, 12},
+              {plot_.legend, 8, FontWeight::kBold, kInk, Align::kLeft});
+        const std::int32_t height = kPlotHeight - 20, base = y_ + kPlotHeight - 6;
+        const auto y_of = [&](std::int64_t count) {
+            return base - static_cast<std::int32_t>(count * height / most);
+        };
+        for (const std::int64_t count : {std::int64_t{0}, most}) {
+            label({kStoryLeft, y_of(count) - 6, kStoryBarsLeft - kStoryLeft - 5, 12},
+                  {grouped(count), 8, FontWeight::kRegular, kGreyText, Align::kRight});
+        }
+        for (auto first = columns.begin(); first != columns.end();) {
+            const std::int32_t top = y_of(first->second);
+            const auto end = std::find_if(
+                first, columns.end(), [&](const auto& each) { return y_of(each.second) != top; });
+            bar({first->first, top, std::prev(end)->first + 1 - first->first, base - top + 1},
+                Look::kLeader, "");
+            first = end;
+        }
+    }
+
     void paint_lanes() {
         const std::vector<StoryLane> lanes = lanes_of(story_, run_.verdict, events_);
         if (lanes.empty()) return;
-        const TimeAxis axis(key_times());
+        const TimeAxis axis = time_axis();
         const std::int32_t top = y_;
-        const std::int32_t bottom = top + static_cast<std::int32_t>(lanes.size()) * kStoryLanePitch;
+        const std::int32_t bottom = top +
+                                    static_cast<std::int32_t>(lanes.size()) * kStoryLanePitch +
+                                    (plot_.points.empty() ? 0 : kPlotHeight);
         for (const std::int64_t time : axis.ticks()) {
             picture_.lines.push_back(
                 {{axis.x(time), top - 2}, {axis.x(time), bottom}, {"#DADDE1", 6}});
@@ -212,6 +255,7 @@ private:
                   {events_.partition, 8, FontWeight::kRegular, kGreyText, Align::kLeft});
         }
         for (const StoryLane& lane : lanes) paint_lane(lane, axis);
+        if (!plot_.points.empty()) paint_plot(axis);
         y_ = bottom + 12;
         if (const auto& fold = axis.fold()) {
             const std::int32_t left = axis.x(fold->first);
@@ -303,6 +347,7 @@ private:
             const std::int32_t top = y_;
             std::int32_t bottom = top + kStoryLanePitch;
             row_name(row.name, kStoryLanePitch);
+            if (row.period) paint_period(*row.period);
             for (std::int32_t left = kStoryBarsLeft; const StatePanel::Cell& cell : row.cells) {
                 y_ = top;
                 paint_cell(cell, left, pitch - 8);
@@ -311,6 +356,15 @@ private:
             }
             y_ = bottom + 3;
         }
+    }
+
+    void paint_period(checkers::TimeSpan period) {
+        const TimeAxis axis = time_axis();
+        const auto x_of = [&](sim::Instant at) {
+            return std::min(axis.x((at - run_.verdict.time_zero).nanoseconds()), kStoryRight);
+        };
+        bar({x_of(period.from), y_ + 6, std::max(x_of(period.to) - x_of(period.from), 1), 12},
+            Look::kWaiting, short_duration(period.length()));
     }
 
     void paint_cell(const StatePanel::Cell& cell, std::int32_t left, std::int32_t room) {
@@ -340,6 +394,7 @@ private:
     const RunSummary& run_;
     const StoryEvents events_;
     const Story story_;
+    const BacklogPlot plot_ = backlog_plot_of(run_.verdict, events_);
     Picture picture_;
     std::int32_t y_ = 14;
 };

@@ -60,7 +60,7 @@ std::string remark_on_reassignment(const EventLog& log, std::size_t answered) {
         const bool is_canceled =
             i != *begin && log.text(i, &model::PartitionChanged::reason) != "alter_partition";
         return fmt::format("{} at {} ms", is_canceled ? "canceled" : "complete",
-                           milliseconds(log[i].at));
+                           milliseconds(log[i].at, log.time_zero()));
     }
     return "not complete when the run ended";
 }
@@ -109,6 +109,7 @@ std::string Assembly::sends_until(std::size_t index) const {
 
 Timeline Assembly::assemble() {
     timeline_.about = sources_.focus.name();
+    timeline_.time_zero = sources_.log.time_zero();
     timeline_.omitted = selection_.omitted;
     timeline_.command = options_.command;
     if (sources_.log.outline() && !timeline_.command.empty()) {
@@ -279,7 +280,8 @@ std::string Assembly::note_of(const RowParts& row) const {
     }
     for (const Shown* part : row.parts) {
         if (part->alike > 1) {
-            const auto until = milliseconds(sources_.log[part->last_alike].at);
+            const auto until =
+                milliseconds(sources_.log[part->last_alike].at, sources_.log.time_zero());
             const auto times = fmt::format("{} times, until {} ms", grouped(part->alike), until);
             if (!sim::contains(said, times)) said.push_back(times);
         }

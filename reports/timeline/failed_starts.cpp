@@ -110,7 +110,7 @@ std::string FailedStarts::remark_on(std::size_t index) const {
     if (series->attempts == 1) return "could not start";
     return fmt::format("could not start; {} more attempt{} until {} ms",
                        grouped(series->attempts - 1), series->attempts == 2 ? "" : "s",
-                       milliseconds(log_[series->last.started].at));
+                       milliseconds(log_[series->last.started].at, log_.time_zero()));
 }
 
 }  // namespace assize::reports

@@ -118,6 +118,7 @@ std::vector<Timeline> split_into_pages(const Timeline& timeline, std::size_t row
         Timeline page;
         page.title = timeline.title;
         page.about = timeline.about;
+        page.time_zero = timeline.time_zero;
         page.lanes = timeline.lanes;
         page.omitted = timeline.omitted;
         page.command = timeline.command;

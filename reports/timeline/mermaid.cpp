@@ -59,7 +59,7 @@ private:
         for (const Timeline::Arrow& arrow : timeline_.arrows) {
             if (arrow.to_row == row) write_arrow(arrow);
         }
-        std::string when = milliseconds(shown.at);
+        std::string when = milliseconds(shown.at, timeline_.time_zero);
         if (shown.step) when = fmt::format("({}) {}", *shown.step, when);
         bool noted = false;
         for (const Timeline::Mark& mark : timeline_.marks) {

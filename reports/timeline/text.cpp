@@ -40,8 +40,9 @@ std::string footer(const Timeline& timeline, std::size_t width) {
     std::string shown = fmt::format("shown {} of {} events", grouped(timeline.shown_events),
                                     grouped(timeline.window_events));
     if (!timeline.rows.empty()) {
-        shown += fmt::format(" from {} to {} ms", milliseconds(timeline.rows.front().at),
-                             milliseconds(timeline.rows.back().at));
+        shown += fmt::format(" from {} to {} ms",
+                             milliseconds(timeline.rows.front().at, timeline.time_zero),
+                             milliseconds(timeline.rows.back().at, timeline.time_zero));
     }
     const std::int64_t left = timeline.window_events - timeline.shown_events;
     if (left > 0) shown += fmt::format("; left out {}", counted(left, timeline.left_out, 4));

@@ -113,7 +113,8 @@ std::string TextRows::row(std::size_t row) const {
         return text + banner(row, marks.front().text, true);
     }
     TextLine line(layout_.width);
-    line.write(0, fmt::format("{:>10}", milliseconds(shown.at)), layout_.width, U' ');
+    line.write(0, fmt::format("{:>10}", milliseconds(shown.at, timeline_.time_zero)), layout_.width,
+               U' ');
     if (gap && !wide) {
         line.put(TextLayout::kFolds, glyphs_.fold);
         line.write(TextLayout::kFolds + 1, fmt::format("{}", gap->events), TextLayout::kLanes,
@@ -217,8 +218,9 @@ std::size_t TextRows::draw_bar(TextLine& line, char32_t sign, std::string_view t
 std::string TextRows::banner(std::size_t row, std::string_view text, bool with_time) const {
     TextLine line(layout_.width);
     if (with_time)
-        line.write(0, fmt::format("{:>10}", milliseconds(timeline_.rows[row].at)), layout_.width,
-                   U' ');
+        line.write(0,
+                   fmt::format("{:>10}", milliseconds(timeline_.rows[row].at, timeline_.time_zero)),
+                   layout_.width, U' ');
     const std::size_t end =
         draw_bar(line, glyphs_.banner, text, std::max(layout_.notes - 1, layout_.width - 12));
     if (!with_time) return line.text(options_.ascii) + '\n';

@@ -83,6 +83,8 @@ public:
         std::shared_ptr<const RunOutline> outline = {};
         std::shared_ptr<const void> owner = {};  // Keeps a temporary trace file from being deleted.
     };
+    /// See checkers::Verdict::time_zero.
+    sim::Instant time_zero() const { return time_zero_; }
     const Origin& origin() const { return origin_; }
     /// Returns the outline of a long run, or null if the log contains all events of the run.
     const RunOutline* outline() const { return origin_.outline.get(); }
@@ -135,6 +137,7 @@ public:
     void add_cause(std::uint64_t cause) { causes_.push_back(cause); }
     /// Copies an event from another log, including its fields, subjects and causes.
     void add_copy(const EventLog& other, std::size_t index);
+    void set_time_zero(sim::Instant at) { time_zero_ = at; }
     void set_origin(Origin origin) { origin_ = std::move(origin); }
 
 private:
@@ -152,6 +155,7 @@ private:
                             std::size_t index) const;
 
     Origin origin_;
+    sim::Instant time_zero_ = sim::Instant::origin();
     std::vector<Row> rows_;
     std::vector<Field> fields_;
     std::vector<Subject> subjects_;

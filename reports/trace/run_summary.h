@@ -41,6 +41,13 @@ struct RealTarget {
     std::map<std::string, std::string> jars_sha256 = {};
 };
 
+/// A fault of the plan that did not start, did not finish, or hit nothing.
+struct IdleFault {
+    std::int64_t fault = 0;  // The index in the plan.
+    bool is_optional = false;
+    std::string what = {};
+};
+
 /// Everything that reports need to know about a run, apart from its events. The content is the same
 /// whether the run has just ended or was read from its folder.
 struct RunSummary {
@@ -77,6 +84,9 @@ struct RunSummary {
     /// plan. An empty list means that the headline also occurs without faults. std::nullopt means
     /// that the needed faults are unknown.
     std::optional<std::vector<std::int64_t>> needed_faults = std::nullopt;
+    /// The changes that were tested, and that did not help or caused something worse.
+    std::vector<checkers::Advice> rejected_advice = {};
+    std::vector<IdleFault> idle_faults = {};
     /// The exit code of the command, if it depends on this run alone. It is not written to files.
     std::optional<int> exit_code = std::nullopt;
 

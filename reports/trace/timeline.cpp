@@ -28,9 +28,11 @@ Timeline::RowIndex row_of(const std::vector<std::size_t>& last_of_row, std::size
     return static_cast<std::size_t>(row - last_of_row.begin());
 }
 
-std::string milliseconds(sim::Instant at) {
-    const std::int64_t microseconds = at.since_origin().nanoseconds() / 1000;
-    return fmt::format("{}.{:03}", microseconds / 1000, microseconds % 1000);
+std::string milliseconds(sim::Instant at, sim::Instant zero) {
+    // Round down, also before `zero`, so that --from with a printed time includes its event.
+    const std::int64_t ns = (at - zero).nanoseconds();
+    const std::int64_t microseconds = (ns - (ns < 0 ? 999 : 0)) / 1000;
+    return fmt::format("{:.3f}", static_cast<double>(microseconds) / 1000);
 }
 
 std::string short_duration(sim::Duration duration) {

@@ -231,6 +231,7 @@ struct Timeline {
     /// The page number, from 1 to `pages`. Each page starts with the last row of the previous page.
     int page = 1;
     int pages = 1;
+    sim::Instant time_zero = sim::Instant::origin();  // See EventLog::time_zero().
 };
 
 std::string_view to_string(Timeline::Role role);
@@ -244,8 +245,9 @@ bool is_of_transaction(Timeline::PeriodKind kind);
 /// event in each row.
 Timeline::RowIndex row_of(const std::vector<std::size_t>& last_of_row, std::size_t index);
 
-/// Formats a virtual time in milliseconds, such as "2192.880". All timelines use this format.
-std::string milliseconds(sim::Instant at);
+/// Formats the time since `zero` in milliseconds, such as "2192.880". All timelines use this
+/// format.
+std::string milliseconds(sim::Instant at, sim::Instant zero);
 /// Formats a duration briefly, such as "28 ms", "1.4 s", "300 us" or "12 h".
 std::string short_duration(sim::Duration duration);
 /// Returns text such as "46 events: 31 Fetch request, 12 Fetch response, 3 others". At most `most`

@@ -49,6 +49,7 @@ inline constexpr EventWords kClientWords[] = {
      "batch failed", Mark::kUnknown, kHigh, kRecords, "{error}"},
     {ProducerBatchFailed::kName, "", "batch {batch} of {partition} failed: {error}", "batch failed",
      Mark::kRefusal, kHigh, kRecords, "{error}"},
+    {ProducerTimedOut::kName, "", "gave up waiting for {awaited:words}", "timeout", Mark::kRefusal},
     {ProducerBatchSplit::kName, "",
      "split batch {batch} of {partition}, {records} records: it was too large for the broker",
      "splits batch {batch}", Mark::kSend, kHigh, kRecords, "too large: {records} records"},

@@ -12,6 +12,8 @@ inline constexpr EventWords kDiskWords[] = {
     {PathUnlinked::kName, "", "deleted {path}", "", Mark::kFile},
     {DirectorySynced::kName, "", "synced directory {path}, {changes} changes", "", Mark::kFile},
     {FileSynced::kName, "", "synced {bytes} bytes of {of}", "", Mark::kFile},
+    {DiskSaturated::kName, "", "the disk of {host:host} is busy all the time", "",
+     Mark::kDiskFault},
     {FileSyncFailed::kName, "", "could not sync {of}: {bytes} bytes are lost", "",
      Mark::kDiskFault},
     {FileLostPower::kName, "",

@@ -129,6 +129,11 @@ std::string unknown_argument(const CLI::App& line, const std::string& argument) 
     }
     if (argument == "test") return "the tests are run by the wrapper: ./assize test";
     if (argument == "package") return "the packages are built by the wrapper: ./assize package";
+    if (argument == "why")
+        return "`why` was removed; `assize run` names the faults that an effect needs, and `assize "
+               "shrink` finds their possible times";
+    if (argument == "diff")
+        return "`diff` was removed; `assize replay` names the first difference from a saved run";
     return unknown_word("command", argument, command_names(line));
 }
 

@@ -16,7 +16,6 @@ AddCommand add_check;
 AddCommand add_confirm;
 AddCommand add_corpus;
 AddCommand add_ctl;
-AddCommand add_diff;
 AddCommand add_doctor;
 AddCommand add_hunt;
 AddCommand add_init;
@@ -33,7 +32,6 @@ AddCommand add_show;
 AddCommand add_shrink;
 AddCommand add_sweep;
 AddCommand add_timeline;
-AddCommand add_why;
 
 /// The commands that --help lists under one heading.
 struct CommandGroup {

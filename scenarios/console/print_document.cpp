@@ -4,10 +4,12 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdio>
 #include <cstdlib>
 #include <cstring>
 #include <fstream>
 #include <string_view>
+#include <utility>
 
 #include "reports/json/json_text.h"
 #include "scenarios/console/print_error.h"
@@ -26,6 +28,7 @@ bool is_dumb_terminal() {
 }
 
 bool summary_failed = false;
+std::size_t bytes_printed_ahead = 0;
 
 }  // namespace
 
@@ -39,7 +42,8 @@ void print_document(const reports::Document& document, const CommonOptions& comm
     using Level = reports::Document::Level;
     const reports::TextStyle style{.color = color_for(common),
                                    .level = common.verbose ? Level::kDetail : Level::kMain};
-    if (!common.json && !common.quiet) fmt::print("{}", to_text(document, style));
+    if (!common.json && !common.quiet)
+        fmt::print("{}", to_text(document, style).substr(std::exchange(bytes_printed_ahead, 0)));
     if (common.summary.empty()) return;
     // Append to the file, because earlier commands of a CI step may have written to it.
     std::ofstream file(common.summary, std::ios::app);
@@ -47,6 +51,14 @@ void print_document(const reports::Document& document, const CommonOptions& comm
     summary_failed = true;
     print_error(ExitCode::kCannotWrite,
                 fmt::format("cannot write {}: {}", common.summary, std::strerror(errno)));
+}
+
+void print_first_line(const reports::Document& document, const CommonOptions& common) {
+    if (common.json || common.quiet) return;
+    const std::string text = to_text(document, {.color = color_for(common)});
+    bytes_printed_ahead = text.find('\n') + 1;
+    fmt::print("{}", text.substr(0, bytes_printed_ahead));
+    std::fflush(stdout);
 }
 
 bool has_summary_failed() {

@@ -16,6 +16,9 @@ reports::Color color_for(const CommonOptions& common);
 /// even with --json or --quiet.
 void print_document(const reports::Document& document, const CommonOptions& common);
 
+/// Prints the first line of a result ahead of slow work. The next print_document() omits that line.
+void print_first_line(const reports::Document& document, const CommonOptions& common);
+
 /// Returns true if writing the --summary file failed. The error has already been printed.
 bool has_summary_failed();
 

@@ -16,9 +16,9 @@ EffectResult make_effect(const fault::ClockJump& jump, const FaultTools& tools) 
         world.host(name).jump_wall_clock(by);
     };
     return Effect{.targets = names,
-                  .what = fmt::format("set the clock of {} {} {}", in_words(names),
-                                      jump.by < sim::Duration::zero() ? "back" : "forward",
-                                      to_words(std::max(jump.by, -jump.by))),
+                  .what = described(FaultForm::kClockJump, in_words(names),
+                                    jump.by < sim::Duration::zero() ? "back" : "forward",
+                                    to_words(std::max(jump.by, -jump.by))),
                   .act = for_each_of(names, set)};
 }
 
@@ -32,11 +32,11 @@ EffectResult make_effect(const fault::ClockDrift& drift, const FaultTools& tools
     const auto repair = [&world](const auto& name) {
         world.host(name).set_wall_drift(world.clock_of(name).wall_drift);
     };
-    return Effect{.targets = names,
-                  .what = fmt::format("let the clock of {} drift by {} ppm", in_words(names),
-                                      drift.parts_per_million),
-                  .act = for_each_of(names, spoil),
-                  .revert = for_each_of(names, repair)};
+    return Effect{
+        .targets = names,
+        .what = described(FaultForm::kClockDrift, in_words(names), drift.parts_per_million),
+        .act = for_each_of(names, spoil),
+        .revert = for_each_of(names, repair)};
 }
 
 }  // namespace

@@ -27,15 +27,17 @@ EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools&
     rule->by = delay.by;
     rule->count = delay.count;
     Effect effect{.targets = names,
-                  .what = fmt::format("delay {} in {} by {}", info_of(delay.point).work,
-                                      in_words(names), to_words(delay.by))};
+                  .what = described(FaultForm::kDelay, info_of(delay.point).work, in_words(names),
+                                    to_words(delay.by))};
     if (delay.count)
-        effect.what += *delay.count == 1 ? ", once" : fmt::format(", {} times", *delay.count);
+        effect.what.arguments.back() +=
+            *delay.count == 1 ? ", once" : fmt::format(", {} times", *delay.count);
     if (delay.chance) {
-        effect.what += ", with a chance of " + to_words(*delay.chance);
+        effect.what.arguments.back() += ", with a chance of " + to_words(*delay.chance);
         const sim::Simulation& simulation = world.simulation();
         const auto now = static_cast<std::uint64_t>(simulation.now().since_origin().nanoseconds());
-        rule->lets_pass = [random = simulation.random("faults.delay").split(effect.what, now),
+        rule->lets_pass = [random =
+                               simulation.random("faults.delay").split(effect.what.line(), now),
                            chance = *delay.chance]() mutable { return !random.happens(chance); };
     }
     effect.act = [&world, names, rule] {

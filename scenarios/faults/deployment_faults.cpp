@@ -26,7 +26,7 @@ EffectResult make_effect(const fault::Reschedule& move, const FaultTools& tools)
         counts.move(name);
     };
     return Effect{.targets = names,
-                  .what = "reschedule " + in_words(names),
+                  .what = described(FaultForm::kReschedule, in_words(names)),
                   .act = for_each_of(names, stop),
                   .revert = for_each_of(names, [&counts](auto& name) { counts.bring_up(name); })};
 }
@@ -125,8 +125,8 @@ EffectResult make_effect(const fault::RollingRestart& plan, const FaultTools& to
         wait += (wait.empty() ? "for " : ", and then for ") + to_words(plan.pause);
     return Effect{
         .targets = names,
-        .what = fmt::format("roll {}{} and wait {}", in_words(names),
-                            plan.release ? " to Kafka " + *plan.release : "", wait),
+        .what = described(plan.release ? FaultForm::kUpgrade : FaultForm::kRollingRestart,
+                          in_words(names), wait, plan.release.value_or("")),
         .act = [roll] { keep_rolling(roll); },
         .revert = [roll] { roll->end(); },
         .when_used_up = [roll](auto end) { roll->on_done = std::move(end); },
@@ -147,11 +147,11 @@ EffectResult make_effect(const fault::RestartWith& restart, const FaultTools& to
             return world.is_node(name) && !sim::contains(world.zookeepers(), name);
         }));
     model::broker::StartIds ids{restart.cluster_id};
-    std::string what = fmt::format("restart {} with", in_words(names));
-    if (restart.cluster_id) what += " cluster.id=" + *restart.cluster_id;
+    FaultDescription what = described(FaultForm::kRestartWith, in_words(names), "");
+    if (restart.cluster_id) what.arguments.back() += " cluster.id=" + *restart.cluster_id;
     if (restart.node_id) {
         ids.node_id = model::BrokerId(*restart.node_id);
-        what += fmt::format(" node.id={}", *restart.node_id);
+        what.arguments.back() += fmt::format(" node.id={}", *restart.node_id);
     }
     const auto start = [&world, &counts = tools.down_counts, ids](const std::string& name) {
         world.model_cluster().start_ids(name) = ids;
@@ -177,7 +177,7 @@ EffectResult make_effect(const fault::ReplaceCluster& replace, const FaultTools&
     };
     return Effect{
         .targets = world.nodes(),
-        .what = "delete the cluster of " + in_words(world.nodes()),
+        .what = described(FaultForm::kReplaceCluster, in_words(world.nodes())),
         .act = for_each_of(world.nodes(), remove),
         .revert = for_each_of(world.nodes(), [&counts](auto& name) { counts.bring_up(name); })};
 }
@@ -200,14 +200,14 @@ Effect effect_of_migration(const fault::Migrate& plan, const FaultTools& tools) 
         end();
     };
     sim::Simulation& simulation = tools.world.simulation();
-    return {.what = fmt::format("migrate to the stage {}",
-                                plan.kStageWords[static_cast<std::size_t>(plan.to)]),
-            .act = [&simulation,
-                    roll] { simulation.at(simulation.now(), [roll] { keep_rolling(roll); }); },
-            .revert = [roll] { roll->end(); },
-            .when_used_up =
-                [roll, go_on](auto end) { roll->on_done = std::bind_front(go_on, std::move(end)); },
-            .left_undone = [error] { return *error; }};
+    return {
+        .what = described(FaultForm::kMigrate, plan.kStageWords[static_cast<std::size_t>(plan.to)]),
+        .act = [&simulation,
+                roll] { simulation.at(simulation.now(), [roll] { keep_rolling(roll); }); },
+        .revert = [roll] { roll->end(); },
+        .when_used_up =
+            [roll, go_on](auto end) { roll->on_done = std::bind_front(go_on, std::move(end)); },
+        .left_undone = [error] { return *error; }};
 }
 
 EffectResult effect_in_family(const fault::DeploymentFault& action, const FaultTools& tools) {

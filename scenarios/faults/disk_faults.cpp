@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <memory>
 #include <utility>
 
@@ -16,7 +17,7 @@ namespace {
 
 /// Injects faults into the disk of each target. When the faults end, nodes that have shut down
 /// because of a disk failure are restarted.
-Effect of_faults(const FaultTools& tools, Names targets, std::string what,
+Effect of_faults(const FaultTools& tools, Names targets, FaultDescription what,
                  std::vector<sim::DiskFault> faults) {
     const World& world = tools.world;
     DownCounts& down_counts = tools.down_counts;
@@ -50,18 +51,24 @@ Effect of_faults(const FaultTools& tools, Names targets, std::string what,
         .hits = hits};
 }
 
-std::string words_of(const sim::DiskFault& fault) {
-    std::string what(sim::name_of(fault.effect));
-    for (char& c : what) {
-        if (c == '_') c = ' ';
+FaultDescription description_of(const sim::DiskFault& fault, const Names& hosts) {
+    namespace effects = sim::disk_fault;
+    std::string detail(sim::name_of(fault.effect));
+    std::ranges::replace(detail, '_', ' ');
+    FaultForm form = FaultForm::kFailingDisk;
+    if (std::holds_alternative<effects::RotsBit>(fault.effect)) form = FaultForm::kRottingDisk;
+    if (std::holds_alternative<effects::Lies>(fault.effect)) form = FaultForm::kLyingDisk;
+    if (std::holds_alternative<effects::Stuck>(fault.effect)) form = FaultForm::kStuckDisk;
+    if (std::holds_alternative<effects::Misdirects>(fault.effect))
+        form = FaultForm::kMisdirectingDisk;
+    if (const auto* slow = std::get_if<effects::Slow>(&fault.effect)) {
+        form = FaultForm::kSlowDisk;
+        detail = to_words(slow->by);
     }
-    if (const auto* slow = std::get_if<sim::disk_fault::Slow>(&fault.effect)) {
-        what += fmt::format(" by {}", to_words(slow->by));
-    }
-    if (const auto* fails = std::get_if<sim::disk_fault::Fails>(&fault.effect)) {
-        what += fmt::format(" ({})", to_string(fails->error));
-    }
-    return fmt::format("{} of {}: {}", to_string(fault.operation), fault.path, what);
+    if (const auto* fails = std::get_if<effects::Fails>(&fault.effect))
+        detail += fmt::format(" ({})", to_string(fails->error));
+    return described(form, in_words(hosts), to_string(fault.operation), fault.path,
+                     fault.path == "*" ? "any file" : "the files " + fault.path, detail);
 }
 
 /// The last byte of a partition's log on a host.
@@ -87,16 +94,14 @@ std::optional<LastByte> last_byte(const World& world, const std::string& name,
 
 EffectResult make_effect(const fault::Disk& disk, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, disk.target));
-    return of_faults(tools, names,
-                     fmt::format("disk of {}: {}", in_words(names), words_of(disk.fault)),
-                     {disk.fault});
+    return of_faults(tools, names, description_of(disk.fault, names), {disk.fault});
 }
 
 EffectResult make_effect(const fault::DiskFull& full, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, full.target));
     const sim::disk_fault::Fails no_space{.error = sim::DiskError::kNoSpace};
     return of_faults(
-        tools, names, fmt::format("disk of {} is full", in_words(names)),
+        tools, names, described(FaultForm::kFullDisk, in_words(names)),
         {{.path = "*", .operation = sim::DiskOperation::kWrite, .effect = no_space},
          {.path = "*", .operation = sim::DiskOperation::kCreateDirectory, .effect = no_space}});
 }
@@ -109,16 +114,15 @@ EffectResult make_effect(const fault::RotLog& rot, const FaultTools& tools) {
             return sim::Failure(fmt::format("{} has no records of {}", name, rot.partition));
         }
     }
-    return Effect{
-        .targets = names,
-        .what = fmt::format("flip a bit at the end of {} on {}", rot.partition, in_words(names)),
-        .act = [&world, names, partition = rot.partition] {
-            for (const std::string& name : names) {
-                const auto last = last_byte(world, name, partition);
-                static_cast<void>(
-                    world.host(name).disk().corrupt(last->path, last->offset, std::byte{0x10}));
-            }
-        }};
+    return Effect{.targets = names,
+                  .what = described(FaultForm::kRotLog, rot.partition, in_words(names)),
+                  .act = [&world, names, partition = rot.partition] {
+                      for (const std::string& name : names) {
+                          const auto last = last_byte(world, name, partition);
+                          static_cast<void>(world.host(name).disk().corrupt(
+                              last->path, last->offset, std::byte{0x10}));
+                      }
+                  }};
 }
 
 }  // namespace

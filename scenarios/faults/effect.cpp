@@ -2,7 +2,14 @@
 
 #include <variant>
 
+#include "reports/words/fault_forms.h"
+#include "reports/words/sentences.h"
+
 namespace assize::scenarios {
+
+std::string FaultDescription::line() const {
+    return reports::with_matches(reports::words_of_form(to_string(form)).line, arguments);
+}
 
 EffectResult effect_of(const FaultAction& action, const FaultTools& tools) {
     // Each family of faults is a variant, such as fault::DiskFault. An action converts only to the

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <functional>
@@ -7,6 +9,7 @@
 #include <string>
 #include <vector>
 
+#include "model/facts/trial_values.h"
 #include "model/types.h"
 #include "scenarios/faults/triggers/down_counts.h"
 #include "scenarios/faults/triggers/response_watch.h"
@@ -28,10 +31,26 @@ struct FaultTools {
     bool sees_nodes = true;
 };
 
+using model::FaultForm;
+
+/// The data from which reports describe a fault.
+struct FaultDescription {
+    FaultForm form;
+    std::vector<std::string> arguments;
+
+    /// Returns the description for the event log, such as "crash broker-1".
+    std::string line() const;
+};
+
+template <class... Arguments>
+FaultDescription described(FaultForm form, const Arguments&... arguments) {
+    return {form, {fmt::format("{}", arguments)...}};
+}
+
 /// A fault whose targets have been resolved, and which is ready to start.
 struct Effect {
     Names targets = {};
-    std::string what;  // A description of the fault for the user.
+    FaultDescription what;
     std::function<void()> act = {};
     /// Ends the fault. This function is not set if the fault has no duration.
     std::function<void()> revert = {};
@@ -58,6 +77,7 @@ struct Effect {
     /// For an action with several steps, says which steps are missing. The text is empty if none
     /// is.
     std::function<std::string()> left_undone = {};
+    Names keys = {};  // The Kafka settings that the fault changes.
 };
 
 /// Returns a function that calls `apply` with each of the names. The result is suitable for

@@ -51,11 +51,10 @@ EffectResult make_effect(const fault::SlowProcessing& slow, const FaultTools& to
     const auto slow_down = [&world = tools.world, names](sim::Duration by) {
         for (const std::string& name : names) world.user_of(name)->slow_down(by);
     };
-    return Effect{
-        .targets = names,
-        .what = fmt::format("slow {} down by {} per record", in_words(names), to_words(slow.by)),
-        .act = [slow_down, by = slow.by] { slow_down(by); },
-        .revert = [slow_down, by = slow.by] { slow_down(-by); }};
+    return Effect{.targets = names,
+                  .what = described(FaultForm::kSlowProcessing, in_words(names), to_words(slow.by)),
+                  .act = [slow_down, by = slow.by] { slow_down(by); },
+                  .revert = [slow_down, by = slow.by] { slow_down(-by); }};
 }
 
 EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools) {
@@ -72,11 +71,10 @@ EffectResult make_effect(const fault::ReadOffsets& read, const FaultTools& tools
             fiber.sleep(read.every);
         }
     };
-    return Effect{
-        .what = fmt::format("read the offsets of {} every {}", read.group, to_words(read.every)),
-        .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
-        .revert = [reader] { reader->stopped = true; },
-        .hits = [reader] { return reader->answers; }};
+    return Effect{.what = described(FaultForm::kReadOffsets, read.group, to_words(read.every)),
+                  .act = [&by = tools.by_operator, go_on_reading] { by.begin(go_on_reading); },
+                  .revert = [reader] { reader->stopped = true; },
+                  .hits = [reader] { return reader->answers; }};
 }
 
 /// Returns the offset that a reset selects, limited to the offsets that the log has.
@@ -147,7 +145,7 @@ EffectResult make_effect(const fault::ResetOffsets& reset, const FaultTools&) {
         : reset.offset   ? fmt::format("to {}", *reset.offset)
         : reset.shift_by ? fmt::format("by {:+}", *reset.shift_by)
                          : fmt::format("to {} ago", to_words(*reset.by_duration));
-    return Effect{.what = fmt::format("reset the offsets of {} {}", reset.group, how),
+    return Effect{.what = described(FaultForm::kResetOffsets, reset.group, how),
                   .ask = [reset](sim::Fiber& fiber, model::client::Admin& admin) {
                       return answer_of(reset_offsets(fiber, admin, reset));
                   }};
@@ -169,10 +167,9 @@ EffectResult make_effect(const fault::Poison& poison, const FaultTools& tools) {
     const auto record = std::make_shared<PoisonRecord>(PoisonRecord{poison, crash});
     const std::string which =
         poison.offset ? fmt::format("the record at offset {}", *poison.offset) : "the next record";
-    return Effect{
-        .what = fmt::format("poison {} of {} for {}", which, poison.partition, poison.group),
-        .act = [&world, record] { world.poison_records().push_back(record); },
-        .hits = [record] { return record->failures; }};
+    return Effect{.what = described(FaultForm::kPoison, which, poison.partition, poison.group),
+                  .act = [&world, record] { world.poison_records().push_back(record); },
+                  .hits = [record] { return record->failures; }};
 }
 
 }  // namespace

@@ -11,7 +11,7 @@ namespace assize::scenarios {
 namespace {
 
 /// Returns an action of the operator that leaves the run undecided unless it succeeds.
-Effect required_operation(std::string what,
+Effect required_operation(FaultDescription what,
                           std::function<KafkaOperations::Outcome(sim::Fiber&)> operate) {
     const auto error = std::make_shared<std::string>("the run ended first");
     return Effect{.what = std::move(what),
@@ -41,7 +41,7 @@ EffectResult make_effect(const fault::ChangeQuorum& change, const FaultTools& to
     const Names removed = TRY(controllers("remove", change.remove));
     const Names added = TRY(controllers("add", change.add));
     KafkaOperations* kafka = world.cluster().operations();
-    return required_operation("change the voters: " + what,
+    return required_operation(described(FaultForm::kChangeQuorum, what),
                               [=](sim::Fiber& fiber) -> KafkaOperations::Outcome {
                                   // Adding first keeps the quorum's margin, but a node cannot be a
                                   // voter with two disks.
@@ -59,7 +59,7 @@ EffectResult make_effect(const fault::ChangeQuorum& change, const FaultTools& to
 EffectResult make_effect(const fault::SetFeature& feature, const FaultTools& tools) {
     const std::string level = feature.level ? std::to_string(*feature.level) : "its highest level";
     return required_operation(
-        fmt::format("set the feature {} to {}", feature.name, level),
+        described(FaultForm::kSetFeature, feature.name, level),
         [feature, kafka = tools.world.cluster().operations()](sim::Fiber& fiber) {
             return kafka->set_feature(fiber, feature);
         });
@@ -71,7 +71,7 @@ EffectResult make_effect(const fault::RemoteStore& store, const FaultTools& tool
     const char* how =
         store.by ? "is slow" : store.kEffectWords[static_cast<std::size_t>(store.effect)];
     return Effect{.targets = names,
-                  .what = fmt::format("remote store for {}: {}", in_words(names), how),
+                  .what = described(FaultForm::kRemoteStore, in_words(names), how),
                   .act =
                       [=, kafka = tools.world.cluster().operations()] {
                           *end = kafka->impair_store(names, store);

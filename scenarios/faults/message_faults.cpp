@@ -330,8 +330,8 @@ std::string which(const fault::Message& message) {
     return fmt::format("numbers {} to {} of the next", nth, nth + count - 1);
 }
 
-std::string words_of(const fault::Message& message, const Names& from, const Names& to) {
-    std::string what = fmt::format("{} {} {} {}", verb_of(message), which(message), message.api,
+FaultDescription description_of(const fault::Message& message, const Names& from, const Names& to) {
+    std::string what = fmt::format("{} {} {}", which(message), message.api,
                                    message.side == Side::kRequest ? "request" : "response");
     if (message.count > 1u) what += "s";
     if (message.client_id) what += " of client " + *message.client_id;
@@ -344,7 +344,10 @@ std::string words_of(const fault::Message& message, const Names& from, const Nam
     if (message.by != sim::Duration::zero()) what += " by " + to_words(message.by);
     if (message.error) what += " with " + *message.error;
     if (message.chance) what += ", with a chance of " + to_words(*message.chance);
-    return what;
+    const FaultForm form = message.is_in_broker()         ? FaultForm::kInjectedResponse
+                           : message.nth || message.count ? FaultForm::kSomeMessages
+                                                          : FaultForm::kEachMessage;
+    return described(form, verb_of(message), what);
 }
 
 sim::Result<Names, std::string> anybody_or(const World& world, const std::vector<Target>& targets) {
@@ -370,7 +373,7 @@ Effect of_frames(Effect effect, const std::shared_ptr<MessageChoice>& choice,
     };
     const auto nth = is_nth ? sim::Occurrence::nth(*message.nth) : sim::Occurrence::every();
     const auto guard = std::make_shared<std::optional<sim::RuleGuard>>();
-    effect.act = [&world = tools.world, guard, what = effect.what, matches, nth,
+    effect.act = [&world = tools.world, guard, what = effect.what.line(), matches, nth,
                   verdict = verdict_of(message)] {
         guard->emplace(world.simulation().network().install(
             std::make_unique<sim::FrameRule>(what, matches, nth, verdict)));
@@ -411,7 +414,7 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
     const auto from = TRY(anybody_or(world, message.from));
     const auto to = TRY(anybody_or(world, message.to));
 
-    Effect effect{.targets = from, .what = words_of(message, from, to)};
+    Effect effect{.targets = from, .what = description_of(message, from, to)};
     effect.targets.insert(effect.targets.end(), to.begin(), to.end());
     const auto now =
         static_cast<std::uint64_t>(world.simulation().now().since_origin().nanoseconds());
@@ -419,7 +422,7 @@ EffectResult make_effect(const fault::Message& message, const FaultTools& tools)
     const auto receivers = to.empty() ? std::nullopt : std::optional(world.hosts(to));
     const auto choice = std::make_shared<MessageChoice>(
         world, message, senders, receivers,
-        world.simulation().random("faults.message").split(effect.what, now));
+        world.simulation().random("faults.message").split(effect.what.line(), now));
     effect.hits = [choice] { return choice->hits(); };
     // A fault with a `count` ends once it has affected that many messages. The exception is a fault
     // that holds messages back, because ending it would release the held messages.

@@ -58,7 +58,7 @@ sim::Result<Sides, std::string> sides_of(const World& world, const std::vector<T
 using MakeRules = std::function<std::vector<std::unique_ptr<sim::Rule>>()>;
 
 /// Returns a fault that installs network rules while it lasts.
-Effect of_rules(const World& world, Names targets, std::string what, MakeRules make) {
+Effect of_rules(const World& world, Names targets, FaultDescription what, MakeRules make) {
     const auto guards = std::make_shared<std::vector<sim::RuleGuard>>();
     return Effect{
         .targets = std::move(targets),
@@ -84,7 +84,7 @@ MakeRules one_rule(Args... args) {
 /// Returns a fault that applies a `Rule`, such as sim::Cut, to the traffic between two sets of
 /// hosts. `args` are additional arguments for the constructor of `Rule`.
 template <class Rule, class... Args>
-Effect rule_between(const World& world, const Sides& sides, std::string what, Args... args) {
+Effect rule_between(const World& world, const Sides& sides, FaultDescription what, Args... args) {
     Effect effect =
         of_rules(world, sides.both(), std::move(what),
                  one_rule<Rule>(world.hosts(sides.from), world.hosts(sides.to), args...));
@@ -96,15 +96,15 @@ EffectResult make_effect(const fault::Cut& cut, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, cut.from, cut.to));
     const auto ways = cut.one_way ? sim::Ways::kOne : sim::Ways::kBoth;
     return rule_between<sim::Cut>(tools.world, sides,
-                                  fmt::format("cut {} {} {}", in_braces(sides.from),
-                                              cut.one_way ? "->" : "|", in_braces(sides.to)),
+                                  described(cut.one_way ? FaultForm::kOneWayCut : FaultForm::kCut,
+                                            in_words(sides.from), in_words(sides.to)),
                                   ways);
 }
 
 EffectResult make_effect(const fault::Partition& partition, const FaultTools& tools) {
     Names all;
     std::vector<Names> sides;
-    std::vector<std::string> words;
+    std::string further;
     std::vector<sim::HostSet> groups;
     for (const std::vector<Target>& group : partition.groups) {
         const auto names = TRY(resolve_all(tools.world, group));
@@ -112,10 +112,12 @@ EffectResult make_effect(const fault::Partition& partition, const FaultTools& to
         const Names members = without(names, all);
         all.insert(all.end(), members.begin(), members.end());
         sides.push_back(members);
-        words.push_back(in_braces(members));
+        if (sides.size() > 2) further += " | " + in_braces(members);
         groups.push_back(tools.world.hosts(members));
     }
-    Effect effect = of_rules(tools.world, all, fmt::format("partition {}", fmt::join(words, " | ")),
+    Effect effect = of_rules(tools.world, all,
+                             described(further.empty() ? FaultForm::kPartition : FaultForm::kSplit,
+                                       in_words(sides.at(0)), in_words(sides.at(1)), further),
                              one_rule<sim::Partition>(groups));
     effect.sides = std::move(sides);
     return effect;
@@ -125,33 +127,34 @@ EffectResult make_effect(const fault::Ring& ring, const FaultTools& tools) {
     const auto names = TRY(resolve_all(tools.world, ring.nodes));
     std::vector<sim::HostId> circle;
     for (const std::string& name : names) circle.push_back(tools.world.host_id(name));
-    return of_rules(tools.world, names, fmt::format("ring {}", in_words(names)),
+    return of_rules(tools.world, names, described(FaultForm::kRing, in_words(names)),
                     one_rule<sim::Ring>(circle));
 }
 
 EffectResult make_effect(const fault::SlowLink& slow, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, slow.from, slow.to));
-    std::string what = fmt::format("slow {} -> {}", in_braces(sides.from), in_braces(sides.to));
-    if (slow.by > sim::Duration::zero()) what += fmt::format(" by {}", to_words(slow.by));
+    std::string how;
+    if (slow.by > sim::Duration::zero()) how += fmt::format(" by {}", to_words(slow.by));
     if (slow.bandwidth_divisor > 1) {
-        what += fmt::format(", a {}th of its bandwidth", slow.bandwidth_divisor);
+        how += fmt::format(", a {}th of its bandwidth", slow.bandwidth_divisor);
     }
     const sim::Slowdown slowdown{.extra_latency = slow.by,
                                  .bandwidth_divisor = slow.bandwidth_divisor};
-    return rule_between<sim::SlowLink>(tools.world, sides, std::move(what), slowdown);
+    return rule_between<sim::SlowLink>(
+        tools.world, sides,
+        described(FaultForm::kSlowLink, in_words(sides.from), in_words(sides.to), how), slowdown);
 }
 
 EffectResult make_effect(const fault::Stall& stall, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, stall.from, stall.to));
     return rule_between<sim::Stall>(
-        tools.world, sides,
-        fmt::format("stall {} -> {}", in_braces(sides.from), in_braces(sides.to)));
+        tools.world, sides, described(FaultForm::kStall, in_words(sides.from), in_words(sides.to)));
 }
 
 EffectResult make_effect(const fault::Refuse& refuse, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, refuse.target));
     const World& world = tools.world;
-    return of_rules(tools.world, names, fmt::format("refuse to connect to {}", in_words(names)),
+    return of_rules(tools.world, names, described(FaultForm::kRefuse, in_words(names)),
                     [&world, names] {
                         std::vector<std::unique_ptr<sim::Rule>> rules;
                         for (const std::string& name : names) {
@@ -165,8 +168,7 @@ EffectResult make_effect(const fault::Reset& reset, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, reset.from, reset.to));
     const World& world = tools.world;
     return Effect{.targets = sides.both(),
-                  .what = fmt::format("reset connections {} - {}", in_braces(sides.from),
-                                      in_braces(sides.to)),
+                  .what = described(FaultForm::kReset, in_words(sides.from), in_words(sides.to)),
                   .act =
                       [&world, sides] {
                           world.simulation().network().reset_connections(world.hosts(sides.from),
@@ -181,8 +183,7 @@ EffectResult make_effect(const fault::Corrupt& corrupt, const FaultTools& tools)
         sim::Chance::per_million(static_cast<std::uint32_t>(corrupt.per_mille) * 1000);
     return rule_between<sim::Corruption>(
         tools.world, sides,
-        fmt::format("corrupt {} -> {}, {} of the frames", in_braces(sides.from),
-                    in_braces(sides.to), to_words(chance)),
+        described(FaultForm::kCorrupt, in_words(sides.from), in_words(sides.to), to_words(chance)),
         chance);
 }
 
@@ -199,21 +200,20 @@ EffectResult make_effect(const fault::Dns& dns, const FaultTools& tools) {
     const std::string how = dns.by        ? "take " + to_words(*dns.by)
                             : fault.fails ? "fail"
                                           : "return outdated addresses";
-    Effect effect = of_rules(
-        world, sides.from,
-        fmt::format("lookups of {} by {} {}", in_braces(sides.to), in_braces(sides.from), how),
-        one_rule<sim::BadLookups>(world.hosts(sides.from), world.hosts(sides.to), fault));
+    Effect effect =
+        of_rules(world, sides.from,
+                 described(FaultForm::kDns, in_words(sides.to), in_words(sides.from), how),
+                 one_rule<sim::BadLookups>(world.hosts(sides.from), world.hosts(sides.to), fault));
     effect.sides = {sides.from, sides.to};
     return effect;
 }
 
 EffectResult make_effect(const fault::IdleTimeout& idle, const FaultTools& tools) {
     const auto sides = TRY(sides_of(tools.world, idle.from, idle.to));
-    return rule_between<sim::IdleTimeout>(
-        tools.world, sides,
-        fmt::format("forget connections {} - {} after {}", in_braces(sides.from),
-                    in_braces(sides.to), to_words(idle.after)),
-        idle.after);
+    return rule_between<sim::IdleTimeout>(tools.world, sides,
+                                          described(FaultForm::kIdleTimeout, in_words(sides.from),
+                                                    in_words(sides.to), to_words(idle.after)),
+                                          idle.after);
 }
 
 }  // namespace

@@ -68,8 +68,8 @@ EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tool
     std::vector<model::BrokerId> replicas;
     for (const std::int32_t id : reassign.replicas) replicas.push_back(model::BrokerId(id));
     return Effect{
-        .what =
-            fmt::format("move {} to {{{}}}", reassign.partition, fmt::join(reassign.replicas, " ")),
+        .what = described(FaultForm::kReassign, reassign.partition,
+                          fmt::to_string(fmt::join(reassign.replicas, " "))),
         .ask = [&by = tools.by_operator, partition, replicas](sim::Fiber& fiber, Admin& admin) {
             const auto alone = by.moves().lock(fiber);
             return answer_of(admin.reassign_anew(fiber, partition, replicas));
@@ -80,8 +80,9 @@ EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
     const auto partition = TRY(partition_named(elect.partition));
     const auto kind =
         elect.unclean ? model::client::Election::kUnclean : model::client::Election::kPreferred;
-    return Effect{.what = fmt::format("elect {} leader of {}",
-                                      elect.unclean ? "any" : "the preferred", elect.partition),
+    return Effect{.what = described(
+                      elect.unclean ? FaultForm::kUncleanElection : FaultForm::kPreferredElection,
+                      elect.partition),
                   .ask = [partition, kind](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.elect_leader(fiber, partition, kind));
                   }};
@@ -89,15 +90,14 @@ EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
 
 EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
     const TopicPlan& topic = create.topic;
-    return Effect{
-        .what = fmt::format("create topic {} with {} partitions", topic.name, topic.partitions),
-        .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
-            return answer_of(admin.create_topic(fiber, topic));
-        }};
+    return Effect{.what = described(FaultForm::kCreateTopic, topic.name, topic.partitions),
+                  .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
+                      return answer_of(admin.create_topic(fiber, topic));
+                  }};
 }
 
 EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
-    return Effect{.what = fmt::format("delete topic {}", del.topic),
+    return Effect{.what = described(FaultForm::kDeleteTopic, del.topic),
                   .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.delete_topic(fiber, topic));
                   }};
@@ -129,8 +129,8 @@ Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Clie
 }
 
 EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tools) {
-    return Effect{.what = fmt::format("extend {} to {} partitions{}", add.topic, add.count,
-                                      add.zookeeper ? " in its znode" : ""),
+    return Effect{.what = described(FaultForm::kAddPartitions, add.topic, add.count,
+                                    add.zookeeper ? " in its znode" : ""),
                   .ask = [add, &cluster = tools.world.cluster()](sim::Fiber& fiber, Admin& admin) {
                       if (!add.zookeeper) {
                           return answer_of(admin.create_partitions(fiber, add.topic, add.count));
@@ -144,8 +144,9 @@ EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tool
 }
 
 EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools) {
-    std::string what = fmt::format("alter {}:", alter.topic);
-    for (const auto& [key, value] : alter.config) what += fmt::format(" {}={}", key, value);
+    FaultDescription what = described(FaultForm::kAlter, alter.topic, "");
+    for (const auto& [key, value] : alter.config)
+        what.arguments.back() += fmt::format(" {}={}", key, value);
     Wishes set(alter.config.begin(), alter.config.end());
     const auto undo = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter));
     const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
@@ -159,29 +160,32 @@ EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools
     };
     return Effect{.what = std::move(what),
                   .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
-                  .ask_back = ask_back};
+                  .ask_back = ask_back,
+                  .keys = sim::keys_of(alter.config)};
 }
 
 EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
     const std::string name = alter.broker ? std::to_string(*alter.broker) : "";
-    std::string what = fmt::format("alter {}:", alter.broker ? "broker " + name : "all brokers");
+    FaultDescription what =
+        described(FaultForm::kAlter, alter.broker ? "broker " + name : "all brokers", "");
     Wishes unset;
     for (const auto& [key, value] : alter.config) {
-        what += fmt::format(" {}={}", key, value);
+        what.arguments.back() += fmt::format(" {}={}", key, value);
         unset.emplace(key, std::nullopt);
     }
     Wishes set(alter.config.begin(), alter.config.end());
     return Effect{.what = std::move(what),
                   .ask = altering(ConfigResource::kBroker, name, std::move(set)),
-                  .ask_back = altering(ConfigResource::kBroker, name, std::move(unset))};
+                  .ask_back = altering(ConfigResource::kBroker, name, std::move(unset)),
+                  .keys = sim::keys_of(alter.config)};
 }
 
 EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
     const auto partition = TRY(partition_named(del.partition));
     std::optional<model::Offset> before;
     if (del.before >= 0) before = model::Offset(del.before);
-    return Effect{.what = before ? fmt::format("delete {} below {}", del.partition, del.before)
-                                 : fmt::format("delete all of {}", del.partition),
+    return Effect{.what = before ? described(FaultForm::kDeleteRecords, del.partition, del.before)
+                                 : described(FaultForm::kDeleteAllRecords, del.partition),
                   .ask = [partition, before](sim::Fiber& fiber, Admin& admin) {
                       return answer_of(admin.delete_records(fiber, partition, before));
                   }};

@@ -10,38 +10,38 @@ namespace assize::scenarios {
 
 namespace {
 
-EffectResult death(const Target& target, DownCounts::Death how, std::string_view verb,
+EffectResult death(const Target& target, DownCounts::Death how, FaultForm form,
                    const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, target));
     DownCounts& counts = tools.down_counts;
     return Effect{
         .targets = names,
-        .what = fmt::format("{} {}", verb, in_words(names)),
+        .what = described(form, in_words(names)),
         .act = for_each_of(names, [&counts, how](auto& name) { counts.bring_down(name, how); }),
         .revert = for_each_of(names, [&counts](auto& name) { counts.bring_up(name); })};
 }
 
 EffectResult make_effect(const fault::Crash& crash, const FaultTools& tools) {
-    return death(crash.target, DownCounts::Death::kCrash, "crash", tools);
+    return death(crash.target, DownCounts::Death::kCrash, FaultForm::kCrash, tools);
 }
 
 EffectResult make_effect(const fault::PowerLoss& loss, const FaultTools& tools) {
-    return death(loss.target, DownCounts::Death::kPowerLoss, "cut the power of", tools);
+    return death(loss.target, DownCounts::Death::kPowerLoss, FaultForm::kPowerLoss, tools);
 }
 
 EffectResult make_effect(const fault::Wipe& wipe, const FaultTools& tools) {
-    return death(wipe.target, DownCounts::Death::kWipe, "wipe the disk of", tools);
+    return death(wipe.target, DownCounts::Death::kWipe, FaultForm::kWipe, tools);
 }
 
 EffectResult make_effect(const fault::ShutDown& shut_down, const FaultTools& tools) {
-    return death(shut_down.target, DownCounts::Death::kShutDown, "shut down", tools);
+    return death(shut_down.target, DownCounts::Death::kShutDown, FaultForm::kShutDown, tools);
 }
 
 EffectResult make_effect(const fault::Pause& pause, const FaultTools& tools) {
     const auto names = TRY(resolve(tools.world, pause.target));
     DownCounts& counts = tools.down_counts;
     return Effect{.targets = names,
-                  .what = fmt::format("pause {}", in_words(names)),
+                  .what = described(FaultForm::kPause, in_words(names)),
                   .act = for_each_of(names, [&counts](auto& name) { counts.freeze(name); }),
                   .revert = for_each_of(names, [&counts](auto& name) { counts.thaw(name); })};
 }
@@ -57,7 +57,7 @@ EffectResult make_effect(const fault::ExpireSession& expire, const FaultTools& t
         *expired += world.cluster().expire_session(name);
     };
     return Effect{.targets = names,
-                  .what = fmt::format("expire the session of {}", in_words(names)),
+                  .what = described(FaultForm::kExpireSession, in_words(names)),
                   .act = for_each_of(names, end_session),
                   .hits = [expired] { return *expired; }};
 }

@@ -57,7 +57,7 @@ auto restoring_acls(const Plan& plan, const Bindings& changed) {
 
 EffectResult make_effect(const fault::Grant& grant, const FaultTools& tools) {
     const Bindings acls = bindings_of(tools.world.plan(), grant.table);
-    return Effect{.what = "create the ACL: " + acl_words(grant.table),
+    return Effect{.what = described(FaultForm::kGrant, acl_words(grant.table)),
                   .ask = changing_acls(acls, {}),
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
 }
@@ -77,7 +77,7 @@ EffectResult make_effect(const fault::Revoke& revoke, const FaultTools& tools) {
         }
         return Effect::Answer{};
     };
-    return Effect{.what = "delete the ACL: " + acl_words(revoke.table),
+    return Effect{.what = described(FaultForm::kRevoke, acl_words(revoke.table)),
                   .hits = [hits] { return *hits; },
                   .ask = ask,
                   .ask_back = restoring_acls(tools.world.plan(), acls)};
@@ -90,13 +90,16 @@ EffectResult make_effect(const fault::SetQuota& set, const FaultTools& tools) {
     for (const QuotaPlan& each : plan.security.quotas) {
         if (each.user == quota.user && each.client_id == quota.client_id) at_start = each;
     }
-    std::string what = fmt::format("set the quota of {}{}{}:", quota.user.value_or(""),
-                                   quota.client_id ? (quota.user ? ", client " : "client ") : "",
-                                   quota.client_id.value_or(""));
+    std::string rates;
+    const std::string owner =
+        fmt::format("{}{}{}", quota.user.value_or(""),
+                    quota.client_id ? (quota.user ? ", client " : "client ") : "",
+                    quota.client_id.value_or(""));
     for (const auto& [key, rate] : quota.rates()) {
-        if (rate) what += fmt::format(" {}={}", key, *rate);
+        if (rate) rates += fmt::format(" {}={}", key, *rate);
     }
-    if (what.ends_with(':')) what += " none";
+    const auto what =
+        described(rates.empty() ? FaultForm::kRemoveQuota : FaultForm::kSetQuota, owner, rates);
     const auto setting = [&plan](const QuotaPlan& wanted) {
         return [&plan, wanted](sim::Fiber& fiber, Admin& admin) {
             return answer_of(set_quota(fiber, admin, plan, wanted));
@@ -122,18 +125,19 @@ EffectResult make_effect(const fault::RotatePassword& rotate, const FaultTools& 
                               [&logins, user = rotate.user] { logins.learn(user); });
         return Effect::Answer{};
     };
-    return Effect{.what = fmt::format("change the password of {}; its clients learn it after {}",
-                                      rotate.user, to_words(rotate.learned_after)),
-                  .ask = ask};
+    return Effect{
+        .what = described(FaultForm::kRotatePassword, rotate.user, to_words(rotate.learned_after)),
+        .ask = ask};
 }
 
 EffectResult make_effect(const fault::RotateCertificate& rotate, const FaultTools& tools) {
     const CertificatePlan& certificate = rotate.table;
-    std::string what = fmt::format("give {} a new certificate", certificate.of);
-    if (certificate.issuer) what += " from " + *certificate.issuer;
-    for (const std::string& host : certificate.hosts) what += " for " + host;
-    if (certificate.lifetime) what += " that expires after " + to_words(*certificate.lifetime);
-    return Effect{.what = what, .act = [certificate, &world = tools.world] {
+    std::string detail;
+    if (certificate.issuer) detail += " from " + *certificate.issuer;
+    for (const std::string& host : certificate.hosts) detail += " for " + host;
+    if (certificate.lifetime) detail += " that expires after " + to_words(*certificate.lifetime);
+    return Effect{.what = described(FaultForm::kRotateCertificate, certificate.of, detail),
+                  .act = [certificate, &world = tools.world] {
                       world.logins().issue(certificate, world.simulation().now().since_origin());
                   }};
 }
@@ -181,8 +185,8 @@ EffectResult make_effect(const fault::LogIn& login, const FaultTools& tools) {
         }
     };
     return Effect{
-        .what = fmt::format("log in at {} as {} ({}) and describe {}", broker, login.user,
-                            fault::LogIn::kWays[static_cast<std::size_t>(login.way)], login.topic),
+        .what = described(FaultForm::kLogIn, broker, login.user,
+                          fault::LogIn::kWays[static_cast<std::size_t>(login.way)], login.topic),
         .act = [&by = tools.by_operator, ask] { by.begin(ask); },
         .revert = [stopped] { *stopped = true; }};
 }

@@ -1,6 +1,7 @@
 #include "scenarios/run/fault_driver.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <utility>
@@ -195,10 +196,14 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
     simulation.emit(model::FaultBegan{.fault = course.number,
                                       .action = std::string(kind.name),
                                       .targets = in_words(course.effect->targets),
-                                      .what = course.effect->what,
+                                      .what = course.effect->what.line(),
                                       .area = kind.area,
                                       .lasting = kind.lasting,
-                                      .sides = course.effect->sides},
+                                      .form = course.effect->what.form,
+                                      .arguments = fmt::to_string(
+                                          fmt::join(course.effect->what.arguments, "\t")),
+                                      .sides = course.effect->sides,
+                                      .keys = course.effect->keys},
                     {.changed = sim::Changed::kYes, .causes = causes});
     begun_ += 1;
     course.began_at = simulation.now();
@@ -213,7 +218,7 @@ void FaultDriver::begin(FaultProgress& course, std::optional<sim::EventId> cause
 void FaultDriver::ask(FaultProgress& course) {
     course.state = FaultProgress::State::kAsked;
     operator_.begin([this, &course](sim::Fiber& fiber, model::client::Admin& admin) {
-        state_answer(fiber, course, course.effect->what, course.effect->ask(fiber, admin));
+        state_answer(fiber, course, course.effect->what.line(), course.effect->ask(fiber, admin));
         course.was_slow = world_.simulation().now() - course.began_at >= Operator::kRequestTimeout;
         course.state = FaultProgress::State::kBegun;
         if (healed_ || course.withdrawn_at || !course.effect->ask_back) return end(course);
@@ -260,7 +265,7 @@ void FaultDriver::ask_back(FaultProgress& course) {
             if (answer.error.empty() || was_healed) break;
             fiber.sleep(kAskAgainAfter);
         }
-        state_answer(fiber, course, "undo: " + course.effect->what, answer);
+        state_answer(fiber, course, "undo: " + course.effect->what.line(), answer);
         state_end(course);
     });
 }
@@ -377,7 +382,7 @@ FaultStatus FaultDriver::status(std::size_t number) const {
     made.awaits_answer = course.state == FaultProgress::State::kAsked;
     if (!made.awaits_answer && course.error.empty() && made.reason.empty())
         made.hits = effect.hits ? effect.hits() : 1;
-    made.what = effect.what;
+    made.what = effect.what.line();
     made.targets = effect.targets;
     made.sides = effect.sides;
     made.began_at = course.began_at;
@@ -526,18 +531,19 @@ std::vector<RunError> FaultDriver::errors() const {
     return errors;
 }
 
-std::vector<std::string> FaultDriver::idle() const {
-    std::vector<std::string> idle;
+std::vector<reports::IdleFault> FaultDriver::idle() const {
+    std::vector<reports::IdleFault> idle;
     for (const FaultProgress& course : courses_) {
         const auto why = may_be_idle(*course.plan) ? why_idle(course) : std::nullopt;
         if (!why) continue;
-        idle.push_back(fmt::format("fault {} ({}), {}, {}: {}", course.number + 1,
-                                   name_of(course.plan->action),
-                                   course.plan->drawn ? "drawn at random" : "optional",
-                                   !began(course)               ? "never began"
-                                   : course.effect->left_undone ? "did not finish"
-                                                                : "struck nothing",
-                                   *why));
+        idle.push_back({course.number, true,
+                        fmt::format("fault {} ({}), {}, {}: {}", course.number + 1,
+                                    name_of(course.plan->action),
+                                    course.plan->drawn ? "drawn at random" : "optional",
+                                    !began(course)               ? "never began"
+                                    : course.effect->left_undone ? "did not finish"
+                                                                 : "struck nothing",
+                                    *why)});
     }
     return idle;
 }

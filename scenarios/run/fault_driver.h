@@ -124,7 +124,7 @@ public:
     std::vector<RunError> errors() const;
     /// Returns a note for each random fault that had no effect. Unlike the faults in errors(), such
     /// a fault does not count as an error.
-    std::vector<std::string> idle() const;
+    std::vector<reports::IdleFault> idle() const;
     /// Returns the number of random faults that started but had no effect.
     std::int64_t begun_idle() const;
     /// Returns a note for each failed admin request, and for each fault that heal() ended before

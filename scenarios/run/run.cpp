@@ -300,6 +300,8 @@ bool Run::warm_up() {
     if (!workload_ && !start_clients()) return false;
     if (!plan_.app) prepare_faults();
     if (options_.external_clients) options_.external_clients->run_beside(*workload_);
+    world_->time_zero = simulation_.now() + plan_.phases.warm_up;
+    checkers_.set_time_zero(*world_->time_zero);
     return spend_phase(plan_.phases.warm_up);
 }
 
@@ -512,7 +514,8 @@ void Run::add_figures(RunResult& result) {
     std::ranges::move(config_notes(plan_), std::back_inserter(result.notes));
     if (faults_ && final_read_) {
         result.stats.faults_idle = faults_->begun_idle();
-        std::ranges::move(faults_->idle(), std::back_inserter(result.notes));
+        result.idle_faults = faults_->idle();
+        for (const reports::IdleFault& each : result.idle_faults) result.notes.push_back(each.what);
     }
     if (faults_ && (final_read_ || is_serving()))
         std::ranges::move(faults_->errors(), std::back_inserter(result.errors));

@@ -163,6 +163,7 @@ struct RunResult {
     std::vector<std::string> file_errors = {};  // Files that could not be written.
     /// Notes for the user, for example about failed admin requests or random faults without effect.
     std::vector<std::string> notes = {};
+    std::vector<reports::IdleFault> idle_faults = {};  // The optional ones. See also `errors`.
     /// The exception that stopped the code under test, if any.
     std::optional<std::string> crash = std::nullopt;
     bool interrupted = false;

@@ -36,6 +36,9 @@ public:
     /// Requires: The cluster is simulated, not real.
     model::Cluster& model_cluster() const;
     const Plan& plan() const { return plan_; }
+    /// The planned start of the faults phase, from which all printed times count. It is not known
+    /// until the clients have started.
+    std::optional<sim::Instant> time_zero;
     Logins& logins() const { return *logins_; }
     /// Returns the bootstrap servers of a simulated client on that host.
     std::vector<sim::Address> bootstrap(const ClientHost& client = {}) const;

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/disk/facts.h"
 #include "sim/invariant.h"
 #include "sim/simulation.h"
 
@@ -15,8 +16,8 @@ constexpr std::int64_t kBytesPerSecondMax = 9'000'000'000;
 
 }  // namespace
 
-Device::Device(Simulation& simulation, const DiskProfile& profile, Random random)
-    : simulation_(simulation), profile_(profile), random_(random) {
+Device::Device(Simulation& simulation, HostId host, const DiskProfile& profile, Random random)
+    : simulation_(simulation), host_(host), profile_(profile), random_(random) {
     INVARIANT(profile.bytes_per_second > 0 && profile.bytes_per_second <= kBytesPerSecondMax,
               "a disk with an impossible bandwidth");
 }
@@ -27,6 +28,9 @@ Instant Device::work(const LatencyDistribution& latency, std::int64_t bytes) {
                               Duration::nanoseconds(bytes % rate * kNanosecondsPerSecond / rate);
     const Instant begin = std::max(simulation_.now(), busy_until_);
     busy_until_ = begin + latency.draw(random_) + transfer;
+    if (const auto since = load_.add(busy_until_ - begin, busy_until_))
+        simulation_.emit(DiskSaturated{host_, rate, *since, busy_until_},
+                         {.changed = Changed::kNo});
     return busy_until_;
 }
 

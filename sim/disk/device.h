@@ -2,8 +2,10 @@
 
 #include <cstdint>
 
+#include "sim/busy_period.h"
 #include "sim/disk/profile.h"
 #include "sim/fiber.h"
+#include "sim/id.h"
 #include "sim/random.h"
 #include "sim/time.h"
 
@@ -15,7 +17,7 @@ class Simulation;
 class Device {
 public:
     /// Requires: `profile` outlives it.
-    Device(Simulation& simulation, const DiskProfile& profile, Random random);
+    Device(Simulation& simulation, HostId host, const DiskProfile& profile, Random random);
 
     /// Queues a request. Returns the time of its completion.
     Instant read(std::int64_t bytes) { return work(profile_.read_latency, bytes); }
@@ -31,9 +33,11 @@ private:
     Instant work(const LatencyDistribution& latency, std::int64_t bytes);
 
     Simulation& simulation_;
+    const HostId host_;
     const DiskProfile& profile_;
     Random random_;
     Instant busy_until_ = Instant::origin();
+    BusyPeriod load_;
 };
 
 }  // namespace assize::sim

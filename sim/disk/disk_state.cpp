@@ -20,7 +20,7 @@ DiskState::DiskState(Host& its_host, DiskProfile its_profile, const Random& rand
       profile(std::move(its_profile)),
       space(host.simulation().pages(), profile.capacity_bytes),
       random_of_power_loss(random.split("power loss")),
-      device(host.simulation(), profile, random.split("latency")),
+      device(host.simulation(), host.id(), profile, random.split("latency")),
       faults(host, random.split("faults")) {}
 
 void DiskState::corrupt(CachedFile& file, std::int64_t offset, std::byte mask) {

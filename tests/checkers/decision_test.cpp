@@ -31,7 +31,7 @@ Caveat sample_caveat() {
         seen.add(Anomalies::all(), {}, {sim::EventId(1), "no scope"});
     };
     const auto& [id, kind, evidence] = kSamples[kIndex];
-    return {{id, kind, evidence, "", "", "", "", ""}, {Anomaly::kLostWrite}, observe};
+    return {{id, kind, evidence, "", "", "", "", {}, "", ""}, {Anomaly::kLostWrite}, observe};
 }
 
 /// Decides on lost records. All were acknowledged with acks=all, except that of the client "acks".

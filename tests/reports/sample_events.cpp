@@ -121,7 +121,8 @@ void tell_of_the_promise(Storyteller& story) {
     story.tell(2'140'000, kNobody,
                model::FaultBegan{0, "cut", "broker-1 broker-2 broker-3",
                                  "cut {broker-1} | {broker-2 broker-3}", model::FaultArea::kNetwork,
-                                 model::Lasting::kUntilEnd});
+                                 model::Lasting::kUntilEnd, model::FaultForm::kCut,
+                                 "broker-1\tbroker-2 broker-3"});
     story.tell(2'190'377, kProducer,
                model::SendInvoked{41, "orders", 0, std::nullopt, "producer-1/41", -1},
                {story.records(41, 42)});
@@ -144,7 +145,7 @@ void tell_of_the_promise(Storyteller& story) {
 void tell_of_the_loss(Storyteller& story) {
     story.tell(2'195'000, kNobody,
                model::FaultBegan{1, "crash", "broker-1", "crash broker-1", model::FaultArea::kDeath,
-                                 model::Lasting::kUntilEnd});
+                                 model::Lasting::kUntilEnd, model::FaultForm::kCrash, "broker-1"});
     story.tell(2'195'000, kBroker1, sim::ProcessDied{sim::Death::kCrash});
     story.tell(2'700'011, kController, partition_changed(2, 6, {2}, true), {story.epoch(6)});
     story.tell(2'702'750, kBroker2,

@@ -55,6 +55,9 @@ assize_unit(scenarios_test plans app_hunt format hunt)
 assize_unit(scenarios_test runs . ../bench/cluster_world_test.cpp)
 
 set(program $<TARGET_FILE:assize>)
+assize_script_test(explanations SCRIPT ordinary/explanations_test.py LABEL cli ARGUMENTS ${program}
+                   SLOW "*.test_changes_are_combined_*"
+                        "*.test_many_*")
 assize_script_test(operations SCRIPT advice/operations_test.py LABEL cli ARGUMENTS ${program}
                    SLOW "*.test_a_skipped_poison_*"
                         "*.test_a_slow_consumer_*"

@@ -152,7 +152,7 @@ class Delivery(ServeTest):
             self.judge("", 1, f"report accepted {first}|accepted x y\r||", *TWO_ORDERS,
                        f"report accepted {second}|")
             self.assertIn("DATA LOST: 1 of 3 accepted records never reached orders", self.words)
-        verdict = self.judge("", 0, *TWO_ORDERS, "report accepted elsewhere|")
+        verdict = self.judge("", 2, *TWO_ORDERS, "report accepted elsewhere|")
         self.assertEqual(status_of(verdict, "app.at-least-once"), ["undecided"])
         self.assertIn('delivery = [{ to = "orders"', self.words)
 

@@ -88,8 +88,7 @@ class Verdict(ServeTest):
         server = self.lose_three(-1, "--bug", "acknowledge_before_isr")
         lost = property_of(server.stop(exit_code=1), SURVIVES)
         self.assertEqual((lost["status"], lost["responsible"]["party"]), ("violated", "cluster"))
-        for command in "shrink", "why":
-            self.assertIn("--as-plan", assize(command, server.run).stderr)
+        self.assertIn("--as-plan", assize("shrink", server.run).stderr)
         own_plan = f"{server.run}/plan.toml"
         self.assertIn("--as-plan", assize("hunt", own_plan, "--runs", 1).stderr)
         self.assertEqual(assize("replay", server.run, "--as-plan", own_plan).returncode, 64)

@@ -65,14 +65,15 @@ MODEL_ROOMS = {
 # Within these folders: the subfolders and the files beside them (without suffix), lowest first.
 # Each may include itself and those before it; "a+b" is one layer.
 LAYERS = {
-    "checkers": ["core+verdict+caveat_list", "lead", "jepsen", "state", "invariants", "properties",
-                 "contract", "caveats", "explain", "verdict_inputs", "decision", "without_nodes",
-                 "consistency", "check", "app", "share"],
+    "checkers": ["core+verdict+caveat_list", "lead", "effects", "jepsen", "state", "invariants",
+                 "properties", "contract", "caveats", "explain", "verdict_inputs", "decision",
+                 "without_nodes", "consistency", "check", "app", "share"],
     "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],
     "scenarios": ["os", "supervisor", "plan", "generate", "format", "target", "workloads", "faults",
-                  "run", "monitor", "batch", "real", "testing", "console", "tools", "cli"],
+                  "run", "experiments", "monitor", "batch", "real", "testing", "console", "tools",
+                  "cli"],
     "scenarios/tools": ["run", "info", "check", "serve", "inspect", "hunt", "audit", "sweep",
                         "confirm", "real_hunt"],
 }

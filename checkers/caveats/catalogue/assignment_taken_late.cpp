@@ -22,7 +22,7 @@ const Caveat kAssignmentTakenLate{
              .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, "
                           "AbstractMembershipManager.maybeReconcile; we know of no report",
              .versions = "4.4.0",
-             .workaround = "no workaround is known",
+             .workaround = "",
              .scenario = "assignment_taken_late",
              .cause_in = CausePlace::kBoth,
              .client_does =

@@ -26,6 +26,7 @@ const Caveat kCompactedProducerTruncated{
              "reproduced, with internal.segment.bytes=200 and a cleaner that runs every 200 ms",
          .versions = "4.4.0",
          .workaround = "set max.in.flight.requests.per.connection=1",
+         .setting = {"max.in.flight.requests.per.connection", "1"},
          .scenario = "compacted_producer_truncated",
          .cause_in = CausePlace::kBoth,
          .client_does = "resends a batch in a new producer epoch after a broker has rejected the "

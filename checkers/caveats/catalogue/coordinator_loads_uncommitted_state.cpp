@@ -43,18 +43,18 @@ Cause cause_of(const UncommittedRecord& record) {
                             "producer with transactional.id {}, before the record of that addition "
                             "was committed. The next coordinator did not have the record",
                             record.partition, record.id),
-                {{record.written, "this record is not committed"},
-                 {record.loaded, "it loads the record"},
+                {{record.written, "this record is not committed", StepKind::kUncommittedChange},
+                 {record.loaded, "it loads the record", StepKind::kChangeLoaded},
                  {*record.used, "confirmed without a commit"},
-                 {*record.forgotten, "it lacks the partition"}}};
+                 {*record.forgotten, "it lacks the partition", StepKind::kPartitionMissing}}};
     }
     return {record.written,
             fmt::format(
                 "a new coordinator sent markers for the producer with transactional.id {} before "
                 "the decision was committed. The next coordinator did not know the decision",
                 record.id),
-            {{*record.used, "the decision is not committed"},
-             {*record.forgotten, "it lacks the decision"}}};
+            {{*record.used, "the decision is not committed", StepKind::kUncommittedDecision},
+             {*record.forgotten, "it lacks the decision", StepKind::kDecisionMissing}}};
 }
 
 void observe_coordinator_loads_uncommitted_state(Observation& seen) {
@@ -83,7 +83,7 @@ const Caveat kCoordinatorLoadsUncommittedState{
              .reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; "
                           "docs/kafka/lost-partition-of-transaction.md",
              .versions = "4.4.0",
-             .workaround = "no workaround is known",
+             .workaround = "",
              .scenario = "coordinator_loses_decision",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,

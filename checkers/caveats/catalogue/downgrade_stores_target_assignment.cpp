@@ -49,6 +49,7 @@ const Caveat kDowngradeStoresTargetAssignment{
                            "member with group.protocol=consumer in each upgraded group, because "
                            "the group can otherwise stop rebalancing (see the caveat "
                            "classic-members-miss-rebalance)",
+             .setting = {"group.consumer.migration.policy", "upgrade"},
              .scenario = "downgrade_stores_target_assignment",
              .cause_in = CausePlace::kNodes},
     .explains = kStuckGroup | Anomalies{Anomaly::kTwoOwners},

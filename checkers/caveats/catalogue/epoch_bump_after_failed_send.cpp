@@ -77,6 +77,7 @@ const Caveat kEpochBumpAfterFailedSend{
                           "rd_kafka_idemp_drain_epoch_bump in librdkafka",
              .versions = "4.4.0",
              .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
+             .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "epoch_bump_after_failed_send",
              .cause_in = CausePlace::kClient,
              .client_does = "resends a batch in a new producer epoch although the batch may "

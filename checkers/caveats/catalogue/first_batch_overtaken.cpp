@@ -29,6 +29,7 @@ const Caveat kFirstBatchOvertaken{
              .reference = "KAFKA-15591; ProducerAppendInfo.checkSequence",
              .versions = "2.5 to 4.4; the fix on trunk covers only logs that never had a record",
              .workaround = "set max.in.flight.requests.per.connection=1",
+             .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "first_batch_overtaken",
              .cause_in = CausePlace::kBoth,
              .client_does = "sends a second batch before the first is acknowledged, and later "

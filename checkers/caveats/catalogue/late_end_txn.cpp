@@ -70,9 +70,11 @@ void observe_late_end_txn(Observation& seen) {
                      "with transaction.version={}, an EndTxn request from the producer with "
                      "transactional.id {} arrived late and ended that producer's next transaction",
                      seen.setup().transaction_version, decision.transactional_id),
-                 {{request.sent, "the EndTxn of an earlier transaction"},
-                  {handled, is_early ? "it is handled late, and ends this one"
-                                     : "it arrives late, and ends this one"}}});
+                 {{request.sent, "the EndTxn of an earlier transaction", StepKind::kEarlierEndTxn},
+                  {handled,
+                   is_early ? "it is handled late, and ends this one"
+                            : "it arrives late, and ends this one",
+                   StepKind::kEndsWrongTransaction}}});
         }
     }
 }
@@ -89,6 +91,8 @@ const Caveat kLateEndTxn{
              .reference = "KAFKA-17754; KIP-890",
              .versions = "all with transaction.version below 2",
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
+             .setting = {"transaction.version", "2"},
+             .fixed_by = "transaction.version=2 with clients of Kafka 4.0 or later",
              .scenario = "late_end_txn_v1",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions,

@@ -24,7 +24,7 @@ const Caveat kLateJoinHeartbeat{
          .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; others have "
                       "noted it in the source; also reproduced with the Java consumer",
          .versions = "4.4.0",
-         .workaround = "no workaround is known",
+         .workaround = "",
          .scenario = "late_join_heartbeat",
          .cause_in = CausePlace::kBoth,
          .client_does = "joins again with the same member id after a timeout"},

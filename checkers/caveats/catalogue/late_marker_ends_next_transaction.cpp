@@ -58,6 +58,8 @@ const Caveat kLateMarkerEndsNextTransaction{
                           "KIP-1228",
              .versions = "all with transaction.version below 2",
              .workaround = "set transaction.version=2, and use brokers of Kafka 4.2 or later",
+             .setting = {"transaction.version", "2"},
+             .fixed_by = "transaction.version=2 with brokers of Kafka 4.2 or later",
              .scenario = "late_marker_ends_next_transaction",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions,

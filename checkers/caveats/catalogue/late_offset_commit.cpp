@@ -74,7 +74,7 @@ const Caveat kLateOffsetCommit{
                         "partition's next owner processes records again",
              .reference = "OffsetMetadataManager.validateOffsetCommit",
              .versions = "trunk of October 2024",
-             .workaround = "no workaround is known",
+             .workaround = "",
              .scenario = "late_offset_commit"},
     .explains = {Anomaly::kCommitRegression, Anomaly::kRepeatedProcessing,
                  Anomaly::kStaleOffsetFetch},

@@ -22,7 +22,7 @@ std::optional<Cause> late_write(const Observation& seen, std::uint32_t transacti
             "with transaction.version={}, {} from the producer with transactional.id {} arrived "
             "after its transaction had ended, and became part of the next transaction",
             seen.setup().transaction_version, what, seen.ledger().word(known.id)),
-        {{written, "it is written late"}}};
+        {{written, "it is written late", StepKind::kWrittenLate}}};
 }
 
 void add_late_offset(Observation& seen, const TransactionRequests::PendingOffset& pending) {
@@ -75,6 +75,8 @@ const Caveat kLateWriteJoinsNextTransaction{
              .reference = "KIP-890; KAFKA-14402; reproduced with TxnOffsetCommit",
              .versions = "all with transaction.version below 2",
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
+             .setting = {"transaction.version", "2"},
+             .fixed_by = "transaction.version=2 with clients of Kafka 4.0 or later",
              .scenario = "late_write_joins_next_transaction",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | Anomalies{Anomaly::kCommitRegression},

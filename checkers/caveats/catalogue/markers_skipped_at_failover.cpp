@@ -32,6 +32,7 @@ const Caveat kMarkersSkippedAtFailover{
                  "KAFKA-20734 also reaches; reproduced only with a delayed LeaderAndIsr response",
              .versions = "3.9.2 with ZooKeeper",
              .workaround = "end the transaction with kafka-transactions.sh abort, or use KRaft",
+             .fixed_by = "KRaft, which replaces ZooKeeper in Kafka 4.0",
              .scenario = "markers_skipped_at_failover",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | kTransactionInvariants | kStuckClients,

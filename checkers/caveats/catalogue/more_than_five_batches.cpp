@@ -57,6 +57,7 @@ const Caveat kMoreThanFiveBatches{
                           "KAFKA-18905, which do not mention duplicates",
              .versions = "4.4.0",
              .workaround = "set max.in.flight.requests.per.connection=1",
+             .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "more_than_five_batches",
              .cause_in = CausePlace::kClient,
              .client_does =

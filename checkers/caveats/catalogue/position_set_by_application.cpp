@@ -38,7 +38,7 @@ const Caveat kPositionSetByApplication{
                         "group, so records are repeated or skipped",
              .reference = "KafkaConsumer, \"Controlling The Consumer's Position\"",
              .versions = "4.4",
-             .workaround = "no workaround is known",
+             .workaround = "",
              .scenario = "position_set_by_application"},
     .explains = kProcessing,
     .observe = observe_position_set_by_application};

@@ -61,6 +61,7 @@ const Caveat kProducerSnapshotKeepsOneBatch{
                           "in AutoMQ issue 437, but we know of no Apache ticket",
              .versions = "4.4.0",
              .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
+             .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "producer_snapshot_keeps_one_batch",
              .cause_in = CausePlace::kBoth,
              .client_does = "resends a batch in a new producer epoch after a broker has rejected "

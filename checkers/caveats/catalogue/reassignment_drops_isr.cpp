@@ -42,6 +42,7 @@ const Caveat kReassignmentDropsIsr{
              .workaround =
                  "cancel or change a reassignment only while one of the original replicas is "
                  "in the ISR. Alternatively, use KRaft, which rejects such a change",
+             .fixed_by = "KRaft, which replaces ZooKeeper in Kafka 4.0",
              .scenario = "reassignment_drops_isr",
              .cause_in = CausePlace::kNodes},
     .explains = kOfLosses | kStuckClients | Anomalies{Anomaly::kNoRecovery},

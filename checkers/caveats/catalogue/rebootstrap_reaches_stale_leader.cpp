@@ -74,6 +74,7 @@ const Caveat kRebootstrapReachesStaleLeader{
              .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
              .versions = "4.4.0",
              .workaround = "set metadata.recovery.strategy=none",
+             .setting = {"metadata.recovery.strategy", "none"},
              .scenario = "rebootstrap_reaches_stale_leader",
              .cause_in = CausePlace::kClient,
              .client_does = "accepts a former leader after a rebootstrap, and resends a rejected "

@@ -42,6 +42,7 @@ const Caveat kRepeatedMarkerForgottenProducer{
          .versions = "4.4.0",
          .workaround = "close the producer after an OutOfOrderSequenceException, or set "
                        "transaction.version=2",
+         .setting = {"transaction.version", "2"},
          .scenario = "repeated_marker_forgotten_producer",
          .cause_in = CausePlace::kBoth,
          .client_does = "does not ask for a new producer epoch after a batch has failed during a "

@@ -27,7 +27,7 @@ const Caveat kReplacedCoordinatorAnswers{
          .reference =
              "GroupCoordinatorService.fetchOffsets, CoordinatorRuntime.withActiveContextOrThrow",
          .versions = "trunk of October 2024",
-         .workaround = "no workaround is known",
+         .workaround = "",
          .scenario = "replaced_coordinator_answers"},
     .explains = {Anomaly::kStaleOffsetFetch},
     .observe = observe_replaced_coordinator_answers};

@@ -40,6 +40,8 @@ const Caveat kReplacedCoordinatorVerifiesWrite{
                           "TransactionCoordinator.handleVerifyPartitionsInTransaction",
              .versions = "3.9 and 4.4.0 with transaction.version below 2",
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
+             .setting = {"transaction.version", "2"},
+             .fixed_by = "transaction.version=2 with clients of Kafka 4.0 or later",
              .scenario = "replaced_coordinator_verifies_write",
              .cause_in = CausePlace::kNodes},
     .explains = kOfBrokenTransactions | kStuckClients | Anomalies{Anomaly::kUnverifiedWrite},

@@ -21,6 +21,7 @@ const Caveat kStaleIsrExpansion{
              .reference = "KAFKA-14139; KIP-903 mends it with KRaft only",
              .versions = "all with ZooKeeper",
              .workaround = "use KRaft",
+             .fixed_by = "KRaft, which replaces ZooKeeper in Kafka 4.0",
              .scenario = "stale_isr_expansion",
              .cause_in = CausePlace::kNodes},
     .explains = kOfLosses,

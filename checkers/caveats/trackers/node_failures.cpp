@@ -19,9 +19,7 @@ void NodeFailures::on_event(const Events& event) {
         node().ever_had_failed_directory = true;
     } else if (const auto* failed = event.as<model::NodeFailed>()) {
         node().has_log_twice = failed->has_duplicate_logs;
-        // These errors mean that the node could not apply the records of its metadata log.
-        node().has_metadata_failed |= failed->why == "the controller failed" ||
-                                      failed->why == "a record of the metadata log is invalid";
+        node().has_metadata_failed |= failed->is_of_metadata;
     } else if (event.as<model::BrokerFencingLearned>() ||
                event.as<model::ControlRequestHandled>()) {
         node().had_log_twice = false;

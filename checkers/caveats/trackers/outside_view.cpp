@@ -31,7 +31,7 @@ void OutsideView::on_event(const Events& event) {
     } else if (const auto* send = event.as<model::SendInvoked>()) {
         timestamps_ms.emplace(event.id, sim::whole_ms(event.at.since_origin()) - send->age_ms);
     } else if (const auto* fault = event.as<model::FaultBegan>()) {
-        if (fault->what.find("min.insync.replicas") == std::string::npos) return;
+        if (!sim::contains(fault->keys, "min.insync.replicas")) return;
         for (const NodeSetup& node : run_.setup().nodes) uninformed_.insert(node.name);
     } else if (const auto* ended = event.as<model::ConsumerRebalanceEnded>()) {
         std::erase_if(members, [&](const auto& each) {

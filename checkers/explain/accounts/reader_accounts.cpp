@@ -8,6 +8,7 @@
 #include "checkers/explain/accounts/record_classes.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/state/transaction_outcomes.h"
+#include "checkers/verdict.h"
 
 namespace assize::checkers {
 
@@ -17,7 +18,7 @@ namespace {
 class AccountsOfReader {
 public:
     AccountsOfReader(const ReaderHistory& reader, const RunState& run, const RunTimes& times)
-        : reader_(reader), ledger_(run.ledger()), times_(times) {
+        : reader_(reader), setup_(run.setup()), ledger_(run.ledger()), times_(times) {
         for (const std::string& topic : reader.topics)
             topics_.emplace(topic, Topic{{.kind = reader.kind,
                                           .reader = reader.name,
@@ -49,7 +50,8 @@ public:
         });
         ledger_.sends().for_each([&](state::SendRef send) { classify(send, unprocessed); });
         std::vector<ReaderAccount> accounts;
-        for (const auto& [name, topic] : topics_) accounts.push_back(topic.account);
+        for (const auto& [name, topic] : topics_)
+            accounts.emplace_back(topic.account).busy = busy_time(topic);
         return accounts;
     }
 
@@ -105,6 +107,29 @@ private:
         topic->delay_ended = event;
     }
 
+    /// Returns ReaderAccount::busy.
+    sim::Duration busy_time(const Topic& topic) const {
+        if (topic.account.longest_delay <= kOrdinaryFailover) return sim::Duration::zero();
+        std::map<std::string_view, std::int64_t> counts;
+        std::string_view member;
+        for (const state::ReadSpan* span : reader_.spans) {
+            const std::string& name = ledger_.read_spans().reader_name(span->reader);
+            const auto count = [&](const auto& records) {
+                for (const auto& each : records) {
+                    counts[name] +=
+                        topic.delay_began < each.event && each.event < topic.delay_ended;
+                    if (each.event == topic.delay_ended) member = name;
+                }
+            };
+            count(span->processed);
+            count(span->transformed);
+        }
+        const ConsumerSetup* consumer = setup_.consumer(member);
+        if (!consumer || !consumer->membership) return sim::Duration::zero();
+        return std::min(consumer->membership->processing * counts[member],
+                        topic.account.longest_delay);
+    }
+
     void classify(state::SendRef ref, const UnprocessedRecords& unprocessed) {
         const state::Send send = ledger_.sends().at(ref);
         Topic* topic = topic_if_acknowledged(send);
@@ -151,6 +176,7 @@ private:
     Mark& mark_of(state::SendRef send) { return marks_[send.producer][send.number]; }
 
     const ReaderHistory& reader_;
+    const RunConfig& setup_;
     const state::Ledger& ledger_;
     const RunTimes& times_;
     std::map<std::string_view, Topic> topics_;

@@ -4,10 +4,10 @@
 
 #include <algorithm>
 #include <bit>
-#include <cstdlib>
 #include <set>
 
 #include "checkers/core/witness.h"
+#include "checkers/explain/accounts/server_waits.h"
 
 namespace assize::checkers {
 
@@ -26,17 +26,22 @@ public:
             client.busy_for > sim::Duration::zero() && wait.length() > kNoticedWait;
         const sim::Duration busy = may_be_busy ? busy_time_of_owner(wait) : sim::Duration::zero();
         const bool is_in_poll = wait.length() <= std::min(client.busy_for, busy + kNoticedWait);
+        const bool is_busy = busy * 4 >= wait.length() * 3;
         explain(wait, client, is_in_poll);
         add_retries(wait, client);
-        add_obstacles(wait, client);
+        if (!is_in_poll && !is_busy) add_wait_for_broker(wait);
+        add_obstacles(wait, client, is_in_poll);
         if (is_silence) wait.reason = WaitReason::kSilence;
         if (!wait.cause.empty()) return;
         wait.cause = "the cause of the wait is not known";
         if (is_in_poll) {
             set(wait, WaitReason::kProcessing,
                 "the application processed the records of one poll()");
-        } else if (busy * 4 >= wait.length() * 3) {
-            set(wait, WaitReason::kOtherPartitions, "the application processed other partitions");
+        } else if (is_busy) {
+            // After a fault, this may be a backlog, so the wait is not a part of normal operation.
+            const bool is_calm = faults.period_of(wait.span.to) == FaultPeriod::kBefore;
+            set(wait, is_calm ? WaitReason::kOtherPartitions : wait.reason,
+                "the application processed other partitions");
         } else if (const ClientError* error = is_silence ? nullptr : refusal_of(wait, client)) {
             set(wait, WaitReason::kShutOut, error->client + " got the error " + error->error);
         }
@@ -46,6 +51,11 @@ private:
     static void set(ClientOutage& wait, WaitReason reason, std::string cause) {
         wait.reason = reason;
         wait.cause = std::move(cause);
+    }
+
+    static void append(ClientOutage& wait, const char* separator, const std::string& cause) {
+        wait.has_one_cause = wait.cause.empty();
+        wait.cause += (wait.has_one_cause ? "" : separator) + cause;
     }
 
     /// Returns the part of the wait in which the last owner of the partition processed records.
@@ -118,27 +128,6 @@ private:
         return "";
     }
 
-    /// Explains a wait that a client spent mostly on one request to an unresponsive leader. The
-    /// request must have timed out after `since`. Returns an empty string for any other wait.
-    std::string request_timeout_of(const std::string& process, const ClientOutage& wait,
-                                   sim::Instant since) const {
-        const ProducerSetup* producer = run.setup().producer(wait.client);
-        const std::string of_consumer =
-            run.setup().value_of(KeyOwner::kConsumer, process, "request.timeout.ms");
-        const sim::Duration timeout =
-            producer ? producer->request_timeout
-                     : sim::Duration::milliseconds(std::atoll(of_consumer.c_str()));
-        for (const std::int32_t leader : leaders_of(wait)) {
-            const std::string name = run.setup().node_name(leader);
-            const auto at = times.last_timeout(process, name, {since, wait.span.to});
-            if (!at || std::min(*at - wait.span.from, timeout) * 2 < wait.length()) continue;
-            return fmt::format(
-                "{} waited for a response from {} until request.timeout.ms={} had passed", process,
-                name, sim::whole_ms(timeout));
-        }
-        return "";
-    }
-
     void explain(Wait& wait, const WaitingClient& client, bool is_in_poll) const {
         const bool follows_fault = faults.period_of(wait.span.to) != FaultPeriod::kBefore;
         const Outage* most = nullptr;
@@ -168,11 +157,10 @@ private:
             const bool is_partial = shared * 4 < wait.length() * 3;
             wait.cause = fmt::format("{}{}, because {}", most->what,
                                      is_partial ? " for a part of that time" : "", most->cause);
-            const std::string timeout =
-                request_timeout_of(wait.client, wait, most->longest.to + kNoticedWait);
-            wait.request_timed_out = !timeout.empty() && client.activity == Activity::kWrite;
-            if (wait.request_timed_out) wait.cause += "; " + timeout;
+            wait.processes = most->processes;
+            wait.events = most->events;
         } else if (was_absent) {
+            wait.processes = {client.processes.front()};
             set(wait, WaitReason::kClientDown,
                 times.absence_of(client.processes.front(), wait.span)->text);
         } else if (const TimeSpan absence = last_absence(wait, outages);
@@ -181,58 +169,89 @@ private:
             const bool is_deleted = absence.from != sim::Instant::origin();
             wait.cause = fmt::format("{}{} {}", wait.partition == wait.topic ? "topic " : "",
                                      wait.partition, is_deleted ? "was deleted" : "did not exist");
-        } else if (follows_fault && !is_in_poll) {
-            std::string timeout;
-            for (const std::string& name : client.processes) {
-                if (timeout.empty()) timeout = request_timeout_of(name, wait, wait.span.from);
-            }
-            wait.request_timed_out = !timeout.empty();
-            if (wait.request_timed_out) wait.reason = WaitReason::kRequestTimeout;
-            wait.cause = timeout.empty() ? "the wait occurred" + faults.during(wait.span)
-                                         : timeout + "," + faults.during(wait.span);
         }
     }
 
-    /// Adds the error that a producer kept retrying although its partition was available.
-    void add_retries(ClientOutage& wait, const WaitingClient& client) const {
+    /// Returns the last part of a wait, in which the cluster was available again.
+    TimeSpan rest_of(const Wait& wait) const {
         TimeSpan rest = wait.span;
         for (const OutageTime& time : outage_times_) {
-            if (time.outage.longest.from < rest.to && holds_up(time, client, wait))
+            if (time.outage.longest.from < rest.to && holds_up(time, *wait.of, wait))
                 rest.from = std::clamp(time.outage.longest.to, rest.from, rest.to);
         }
-        const auto [error, tries] = times.last_retries(client.name, wait.partition, rest);
-        if (tries.size() < 3) return;
+        return rest;
+    }
+
+    /// Adds the broker for which the client itself has recorded that it waited.
+    void add_wait_for_broker(Wait& wait) const {
+        const bool is_explained = !wait.cause.empty();
+        const TimeSpan part = is_explained ? rest_of(wait) : wait.span;
+        if (is_explained && (!wait.kind || part.length() * 5 < wait.length())) return;
+        const auto found = find_wait_for_broker(wait, part, *this);
+        if (!found) return;
+        if (!is_explained)
+            wait.reason =
+                found->is_one_timeout ? WaitReason::kRequestTimeout : WaitReason::kNoResponse;
+        append(wait, "; ", found->cause);
+        wait.longest_request = found->longest_request;
+        wait.events.push_back(found->event);
+        if (found->missing && !sim::contains(wait.processes, *found->missing))
+            wait.processes.push_back(*found->missing);
+    }
+
+    /// Adds the error that a producer kept retrying although its partition was available.
+    void add_retries(Wait& wait, const WaitingClient& client) const {
+        const auto [error, tries] = times.last_retries(client.name, wait.partition, rest_of(wait));
+        // The producer makes up this error if it gets no response.
+        if (tries.size() < 3 ||
+            (error == "REQUEST_TIMED_OUT" && find_wait_for_broker(wait, wait.span, *this)))
+            return;
         const sim::Duration length = tries.back() - tries.front();
         const std::string text =
             fmt::format("{} got the error {} {} times in {} ms, and retried each time", client.name,
                         error, tries.size(), sim::whole_ms(length));
         if (wait.reason == WaitReason::kUnknown && length * 2 >= wait.length())
-            return set(wait, WaitReason::kRetriedError,
-                       wait.cause.empty() ? text : text + "," + faults.during(wait.span));
-        if (length > kOrdinaryWait)
-            wait.cause += (wait.cause.empty() ? "" : ". Afterwards, ") + text;
+            return set(wait, WaitReason::kRetriedError, text);
+        if (length > kOrdinaryWait) append(wait, ". Afterwards, ", text);
+    }
+
+    /// Returns true if a node has a replica of the partition that the client waited for.
+    bool has_replica(const std::string& node, const ClientOutage& wait) const {
+        const Outages::Partition* partition = outages.find(wait.partition);
+        return partition && std::ranges::any_of(partition->state_at(wait.span.from).replicas,
+                                                [&](std::int32_t each) {
+                                                    return run.setup().node_name(each) == node;
+                                                });
     }
 
     /// Adds the obstacles that lasted for a good part of the wait. An obstacle of the client itself
     /// replaces a cause that names no state of the cluster.
-    void add_obstacles(ClientOutage& wait, const WaitingClient& client) const {
+    void add_obstacles(Wait& wait, const WaitingClient& client, bool is_in_poll) const {
         std::set<ObstacleKind> told;
         for (const Obstacle& each : obstacles_) {
-            const bool is_own = sim::contains(client.processes, each.process);
-            if (!is_own && (wait.cause.empty() || !run.setup().is_node(each.process))) continue;
             if (overlap(each.span, wait.span) * 3 < wait.length()) continue;
-            // The reason why a node exited is already a part of the text about its absence.
-            if (each.kind == ObstacleKind::kWrongId &&
-                wait.cause.find(each.process + " was down (its") != wait.cause.npos)
+            const bool is_own = sim::contains(client.processes, each.process);
+            const bool is_named = sim::contains(wait.processes, each.process);
+            const bool is_in_path = is_own || is_named || has_replica(each.process, wait);
+            if (!is_in_path ||
+                (is_in_poll && wait.cause.empty() && (!is_own || each.is_saturation())))
                 continue;
+            // The reason why a node exited is already a part of the text about its absence.
+            if (each.kind == ObstacleKind::kWrongId && is_named) {
+                const auto* absence = times.absence_of(
+                    each.process, {wait.blocked.from, wait.blocked.from + kNoticedWait});
+                if (absence && absence->span.from >= each.span.from) continue;
+            }
             if (!told.insert(each.kind).second) continue;
             const bool is_first = told.size() == 1;
-            if (is_own && is_first && (!wait.kind || each.kind == ObstacleKind::kPoisonRecord)) {
+            wait.obstacles.push_back(each.first);
+            if (wait.cause.empty() ||
+                (is_own && is_first && (!wait.kind || each.kind == ObstacleKind::kPoisonRecord))) {
                 wait.kind.reset();
-                wait.request_timed_out = false;
+                wait.processes.clear();
                 set(wait, WaitReason::kObstacle, each.cause);
             } else {
-                wait.cause += (is_first ? ". In addition, " : ". ") + each.cause;
+                append(wait, is_first ? ". In addition, " : ", and ", each.cause);
             }
         }
     }

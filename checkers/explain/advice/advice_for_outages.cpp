@@ -4,6 +4,7 @@
 
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/advice_row.h"
+#include "checkers/explain/impact/outage_causes.h"
 
 namespace assize::checkers::advice_rules {
 
@@ -31,8 +32,14 @@ void of_topic(Situation& run, const Outage& outage) {
     run.propose(name.starts_with("__") ? "brokers" : "topic " + topic->name, topic->*kNumber,
                 kProposed);
 }
-constexpr auto more_replicas = of_topic<&TopicSetup::replication_factor, 3, std::greater<>>;
 constexpr auto lower_min_isr = of_topic<&TopicSetup::min_insync_replicas, 2, std::less<>>;
+
+/// Three replicas survive the loss of one broker, and five survive the loss of two.
+void more_replicas(Situation& run, const Outage& outage) {
+    of_topic<&TopicSetup::replication_factor, 3, std::greater<>>(run, outage);
+    if (run.changes.empty() && outage.processes.size() == 2)
+        of_topic<&TopicSetup::replication_factor, 5, std::greater<>>(run, outage);
+}
 
 void broker_session(Situation& run, const Outage& outage) {
     constexpr sim::Duration kLeast = sim::Duration::seconds(6);
@@ -41,7 +48,7 @@ void broker_session(Situation& run, const Outage& outage) {
         run.setup.has_zookeeper() ? cluster.zookeeper_tick : cluster.heartbeat_interval;
     // With KRaft, only the controllers read this timeout.
     shorten(run, outage, run.setup.has_zookeeper() ? "brokers" : "controllers",
-            cluster.session_timeout, std::max(kLeast, beat * 3));
+            enforced_session_timeout(run.setup), std::max(kLeast, beat * 3));
 }
 
 void replica_lag(Situation& run, const Outage& outage) {
@@ -53,14 +60,7 @@ void more_voters(Situation& run, const Outage&) {
     const std::int64_t present = setup.has_zookeeper()
                                      ? std::ssize(setup.zookeepers)
                                      : std::ranges::count(setup.nodes, true, &NodeSetup::is_voter);
-    if (present >= 5) return;
-    std::set<std::string> racks;
-    for (const NodeSetup& node : setup.nodes) racks.insert(node.rack);
-    // Recommend a third rack if there are only two. One of two racks always has at least half of
-    // the voters, so the loss of that rack leaves no majority.
-    const std::string where = racks.size() == 2 && !racks.contains("") ? " in three racks" : "";
-    run.propose("cluster", std::to_string(present) + (present == 1 ? " node" : " nodes"),
-                (present < 3 ? "3 nodes" : "5 nodes") + where);
+    if (present < 5) run.propose("cluster", present, present < 3 ? 3 : 5);
 }
 
 /// Returns true if the consumer belongs to the group that had the outage.
@@ -75,7 +75,7 @@ void instance_id(Situation& run, const Outage& outage) {
 }
 
 void member_session(Situation& run, const Outage& outage) {
-    const bool is_of_brokers = outage.setting != "session.timeout.ms";
+    const bool is_of_brokers = run.key != "session.timeout.ms";
     for (const ConsumerSetup& each : run.setup.consumers) {
         if (!is_member(each, outage)) continue;
         // Propose about three times the default heartbeat interval, which is 5 s with KIP-848 (a
@@ -112,7 +112,8 @@ constexpr std::string_view kOfCopies =
     "each replica needs its own broker, disk space and network traffic";
 constexpr std::string_view kOfInSync = "an acknowledged record may be on two replicas only";
 constexpr std::string_view kOfSession = "a broker that pauses for longer loses its partitions";
-constexpr std::string_view kOfVoters = "the quorum needs more machines";
+constexpr std::string_view kOfVoters =
+    "the quorum needs more machines, and three racks to survive the loss of one rack";
 
 constexpr auto kOutageRows = std::to_array<OutageRow>({
     {"replication.factor", kOfCopies, more_replicas},
@@ -157,17 +158,22 @@ void add_addresses(std::vector<Advice>& advice, const RunConfig& setup) {
     }
 }
 
-/// A producer that waits for a silent broker does not notice that the cluster has recovered. Only
+/// A client that waits for a silent broker does not notice that the cluster has recovered. Only
 /// its own timeout can then shorten the wait.
 void add_request_timeout(std::vector<Advice>& advice, const RunConfig& setup,
                          const ClientOutage& wait) {
-    const ProducerSetup* producer = setup.producer(wait.client);
-    if (!producer || producer->request_timeout <= kShortTimeout || wait.length() <= kShortTimeout ||
-        !wait.request_timed_out)
-        return;
-    advice.push_back({"", producer->name, "request.timeout.ms",
-                      ValueText(producer->request_timeout).text, ValueText(kShortTimeout).text,
-                      "the producer repeats a request that takes longer"});
+    if (wait.longest_request <= kShortTimeout) return;
+    const auto add = [&](KeyOwner owner, const std::string& name) {
+        const std::string key = "request.timeout.ms";
+        add_if_new(advice,
+                   {"", name, key, setup.value_of(owner, name, key), ValueText(kShortTimeout).text,
+                    "the client repeats a request that takes longer"});
+    };
+    if (wait.activity == Activity::kWrite) return add(KeyOwner::kProducer, wait.client);
+    for (const ConsumerSetup& each : setup.consumers) {
+        if (wait.client == (each.membership ? "group " + each.membership->group : each.name))
+            add(KeyOwner::kConsumer, each.name);
+    }
 }
 
 }  // namespace
@@ -176,29 +182,24 @@ void add_advice_for_outages(std::vector<Advice>& advice, const Situation& situat
     const RunImpact& run_impact = situation.verdict.run_impact;
     if (run_impact.longest_write_outage || run_impact.longest_read_outage)
         add_addresses(advice, situation.setup);
-    if (run_impact.longest_write_outage)
-        add_request_timeout(advice, situation.setup, *run_impact.longest_write_outage);
-    // An outage is not worth a change if an obstacle held up the clients for much longer.
-    sim::Duration least = sim::Duration::zero();
-    for (const auto& wait : {run_impact.longest_write_outage, run_impact.longest_read_outage}) {
-        for (const Obstacle& each : run_impact.obstacles) {
-            if (wait && wait->cause.starts_with(each.cause))
-                least = std::max(least, each.span.length() / 2);
-        }
+    for (const ClientOutage& each : situation.verdict.waits)
+        add_request_timeout(advice, situation.setup, each);
+    for (const Obstacle& each : run_impact.obstacles) {
+        if (each.change && each.span.length() > kShortTimeout) add_if_new(advice, *each.change);
     }
     for (const Outage& outage : run_impact.cluster_outages) {
-        if (outage.length() < least) continue;
-        const auto row = std::ranges::find(kOutageRows, outage.setting, &OutageRow::key);
-        if (row == kOutageRows.end()) continue;
-        Situation run = situation;
-        run.key = row->key;
-        row->find(run, outage);
-        for (Advice& change : run.changes) {
-            const auto is_same = [&](const Advice& each) {
-                return each.where == change.where && each.key == change.key;
-            };
-            change.cost = row->cost;
-            if (std::ranges::none_of(advice, is_same)) advice.push_back(std::move(change));
+        for (const OutageRow& row : kOutageRows) {
+            // A group that waits for a restarted member has two possible fixes.
+            const bool is_other_fix =
+                outage.setting == "group.instance.id" && row.key == "session.timeout.ms";
+            if (row.key != outage.setting && !is_other_fix) continue;
+            Situation run = situation;
+            run.key = row.key;
+            row.find(run, outage);
+            for (Advice& change : run.changes) {
+                change.cost = row.cost;
+                add_if_new(advice, std::move(change));
+            }
         }
     }
 }

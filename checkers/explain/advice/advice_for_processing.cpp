@@ -57,19 +57,14 @@ bool has_skipped(const Situation& run, const std::string& group, SkippedBy way) 
 void isolation_level(Situation& run) {
     if (!is_violated(run, Property::kReadCommitted)) return;
     for (const ConsumerSetup& consumer : run.setup.consumers) {
-        if (is_of_user(consumer) && !consumer.reads_committed)
+        const auto has_read_aborted = [&](const ReaderAccount& each) {
+            return each.aborted_reads > 0 &&
+                   each.reader ==
+                       (consumer.membership ? consumer.membership->group : consumer.name);
+        };
+        if (!consumer.reads_committed && std::ranges::any_of(run.verdict.readers, has_read_aborted))
             run.propose(consumer.name, "read_uncommitted", "read_committed");
     }
-}
-
-void transaction_version(Situation& run) {
-    const auto is_fixed_by_it = [&](const CaveatInfo* each) {
-        return each->workaround.find(run.key) != std::string_view::npos;
-    };
-    if (run.setup.transaction_version >= 2 || run.setup.has_zookeeper() ||
-        std::ranges::none_of(run.verdict.caveats(), is_fixed_by_it))
-        return;
-    run.propose("cluster", run.setup.transaction_version, "2");
 }
 
 void offsets_in_transaction(Situation& run) {
@@ -253,8 +248,6 @@ constexpr auto kProcessingRows = std::to_array<AdviceRow>({
     // --- Torn transactions, and records from aborted transactions.
     {Impact::kTorn, Property::kReadCommitted, "isolation.level",
      "consumers get the records of a transaction only after it has ended", isolation_level},
-    {Impact::kTorn, Property::kAtomicity, "transaction.version",
-     "brokers and producers need Kafka 4.0 or later", transaction_version},
 
     // --- Skipped records: a consumer passed over them, or they were deleted before it read them.
     {Impact::kSkipped, Property::kAtLeastOnce, "auto.offset.reset",

@@ -99,7 +99,14 @@ std::span<const AdviceRow> replication_rows();
 std::span<const AdviceRow> processing_rows();
 std::span<const AdviceRow> rejection_rows();
 
-/// Appends the changes that would have prevented or shortened the outages of a run, starting with
+/// Appends a change, unless `advice` already changes the same key in the same place.
+void add_if_new(std::vector<Advice>& advice, Advice change);
+
+/// Appends the changes for the recorded causes of errors and duplicates, and the settings that work
+/// around the known causes of violations.
+void add_advice_for_causes(std::vector<Advice>& advice, const Situation& situation);
+
+/// Appends the changes that may prevent or shorten the outages of a run, starting with
 /// the longest outage. Skips a change if `advice` already changes the same key in the same place.
 /// Never proposes a change that risks records to gain availability, such as unclean elections or
 /// min.insync.replicas=1. Each row of the outage table is tested by tests/scenarios/advice.

@@ -94,6 +94,14 @@ bool Situation::is_by_power_loss(const Loss& loss) const {
            });
 }
 
+void add_if_new(std::vector<Advice>& advice, Advice change) {
+    const auto is_same = [&](const Advice& each) {
+        return each.where == change.where && each.key == change.key;
+    };
+    if (change.present != change.proposed && std::ranges::none_of(advice, is_same))
+        advice.push_back(std::move(change));
+}
+
 std::vector<AdviceRow> advice_table() {
     std::vector<AdviceRow> rows;
     for (const auto part : {replication_rows(), processing_rows(), rejection_rows()})
@@ -132,6 +140,7 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
             }
         }
     }
+    advice_rules::add_advice_for_causes(all, situation);
     advice_rules::add_advice_for_outages(all, situation);
     return all;
 }

@@ -23,7 +23,7 @@ bool is_about_controllers(const PropertyVerdict& verdict) {
 /// Returns the event at which the impact occurs. For a lost record, this is the loss itself and not
 /// the later read that misses the record.
 sim::EventId impact_of(const std::vector<WitnessStep>& witness) {
-    const auto promise = std::ranges::find(witness, kThePromise, &WitnessStep::role);
+    const auto promise = std::ranges::find(witness, StepKind::kPromise, &WitnessStep::kind);
     const bool shows_loss = witness.end() - promise > 2;
     return witness[witness.size() - (shows_loss ? 2 : 1)].event;
 }
@@ -37,7 +37,7 @@ void add_causes(std::vector<WitnessStep>& witness, std::vector<WitnessStep> caus
         return std::ranges::count(causes, step.event, &WitnessStep::event) > 0;
     });
     while (witness.size() + causes.size() > kMaxWitness) {
-        const bool keeps_first = witness.size() > 2 && witness.front().role == kThePromise;
+        const bool keeps_first = witness.size() > 2 && witness.front().kind == StepKind::kPromise;
         witness.erase(witness.begin() + (keeps_first ? 1 : 0));
     }
     witness.insert(witness.end(), causes.begin(), causes.end());
@@ -48,7 +48,7 @@ void add_causes(std::vector<WitnessStep>& witness, std::vector<WitnessStep> caus
 std::vector<WitnessStep> as_causes(const PropertyVerdict& first) {
     std::vector<WitnessStep> steps = first.witness;
     std::erase_if(steps, [](const WitnessStep& step) {
-        return step.role == kContradicted || step.role == kThePromise;
+        return step.kind == StepKind::kContradicted || step.kind == StepKind::kPromise;
     });
     if (steps.size() > kMaxCauses) steps.erase(steps.begin(), steps.end() - kMaxCauses);
     if (!steps.empty()) steps.back().role = "first violation: " + first.name;

@@ -69,7 +69,7 @@ void ReplicationCauses::on_log(const Events& event, Partition& partition) {
         replica.process = event.emitter->process;
         const auto& drops = shadows_.events_of(partition.name).drops;
         if (drops.empty() || drops.back().event != event.id) return;
-        replica.shortened = WitnessStep{event.id, "has lost records"};
+        replica.shortened = WitnessStep{event.id, "has lost records", StepKind::kLogShortened};
         replica.has_truncated = false;
     };
     if (const auto* appended = event.as<model::BatchAppended>()) {
@@ -170,8 +170,9 @@ void ReplicationCauses::on(const model::PartitionChanged& fact, sim::EventId eve
     const auto shortened = std::exchange(leader.shortened, std::nullopt);
     if (!shortened) return;
     using enum CausalEvent::Kind;
-    partition.causes.push_back({.steps = {*shortened, {event, "elected with that log"}},
-                                .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
+    partition.causes.push_back(
+        {.steps = {*shortened, {event, "elected with that log", StepKind::kElectedWithShortLog}},
+         .kind = leader.has_truncated ? kElectionAfterTruncation : kOther});
 }
 
 void ReplicationCauses::on(const model::ConsumerPositionSet& fact, sim::ProcessId consumer) {

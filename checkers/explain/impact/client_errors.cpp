@@ -17,6 +17,8 @@ namespace assize::checkers {
 
 namespace {
 
+constexpr std::string_view kEndlessRetries = "2147483647";
+
 /// An error, and the configuration in which it occurred.
 struct ErrorCase {
     const ClientError& error;
@@ -75,6 +77,10 @@ bool never_retries(const ErrorCase& one) {
     return one.value(KeyOwner::kProducer, one.error.client, "retries") == "0";
 }
 
+bool has_few_retries(const ErrorCase& one) {
+    return one.value(KeyOwner::kProducer, one.error.client, "retries") != kEndlessRetries;
+}
+
 bool is_for_compacted_topic(const ErrorCase& one) {
     const TopicSetup* topic = one.setup.topic(one.error.topic);
     return topic && topic->compacts;
@@ -108,7 +114,7 @@ struct ErrorRow {
 
 constexpr std::string_view kRetriable =
     "NOT_LEADER_OR_FOLLOWER LEADER_NOT_AVAILABLE NETWORK_EXCEPTION KAFKA_STORAGE_ERROR "
-    "CORRUPT_MESSAGE";
+    "CORRUPT_MESSAGE REQUEST_TIMED_OUT";
 constexpr std::string_view kEvicted =
     "UNKNOWN_MEMBER_ID ILLEGAL_GENERATION STALE_MEMBER_EPOCH FENCED_MEMBER_EPOCH";
 
@@ -137,13 +143,12 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "fewer replicas were in sync than {topic min.insync.replicas}, and the client ended or gave "
      "up",
      is_of_real_producer},
-    {"send",
-     "NOT_LEADER_OR_FOLLOWER LEADER_NOT_AVAILABLE NETWORK_EXCEPTION KAFKA_STORAGE_ERROR "
-     "CORRUPT_MESSAGE REQUEST_TIMED_OUT",
-     ErrorRow::kFault, "the client ended or gave up before a retry succeeded", is_of_real_producer},
+    {"send", kRetriable, ErrorRow::kFault, "the client ended or gave up before a retry succeeded",
+     is_of_real_producer},
     {"send", "NOT_ENOUGH_REPLICAS NOT_ENOUGH_REPLICAS_AFTER_APPEND", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and {producer retries} allowed "
-     "no further attempt"},
+     "no further attempt",
+     nullptr, ClientErrorKind::kNoRetries},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "fewer replicas were in sync than {topic min.insync.replicas}, and {producer "
      "delivery.timeout.ms} passed",
@@ -158,24 +163,27 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "the leader was waiting for an in-sync replica when {producer delivery.timeout.ms} passed",
      was<Circumstance::kStalledIsr>, ClientErrorKind::kDeliveryTimeout},
+    {"", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "send() got no metadata for the topic within {producer max.block.ms}",
+     was<Circumstance::kNoMetadata>, ClientErrorKind::kBlocked},
+    {"", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "{producer buffer.memory} was full, and send() found no room within {producer max.block.ms}",
+     was<Circumstance::kFullBuffer>, ClientErrorKind::kBlocked},
+    {"", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "the call did not end within {producer max.block.ms}", was<Circumstance::kBlocked>,
+     ClientErrorKind::kBlocked},
     {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "send() waited for {producer max.block.ms}, for metadata or for room in {producer "
-     "buffer.memory}",
-     was<Circumstance::kBlocked>},
-    {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "the records could not be sent within {producer max.block.ms} or {producer "
-     "delivery.timeout.ms}",
-     was<Circumstance::kNeverSent>},
-    {"send", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "no leader acknowledged the records within {producer delivery.timeout.ms}, with {producer "
-     "retries}"},
+     "the records were still in the producer's queue when {producer delivery.timeout.ms} passed",
+     was<Circumstance::kNeverSent>, ClientErrorKind::kDeliveryTimeout},
+    {"", "REQUEST_TIMED_OUT", ErrorRow::kFault,
+     "no acknowledgement arrived within {producer delivery.timeout.ms}",
+     was<Circumstance::kExpired>, ClientErrorKind::kDeliveryTimeout},
     {"send", kRetriable, ErrorRow::kFault, "{producer retries} allows no retry", never_retries,
      ClientErrorKind::kNoRetries},
-    {"send", kRetriable, ErrorRow::kFault,
-     "{producer retries} or {producer delivery.timeout.ms} allowed no retry"},
+    {"send", kRetriable, ErrorRow::kFault, "{producer retries} allowed no further attempt",
+     has_few_retries, ClientErrorKind::kNoRetries},
     {"", "OUT_OF_ORDER_SEQUENCE_NUMBER UNKNOWN_PRODUCER_ID", ErrorRow::kFault,
-     "the leader did not know the producer's previous batch, which was lost or older than {brokers "
-     "producer.id.expiration.ms}"},
+     "the leader did not know the producer's previous batch"},
 
     // --- Transactions.
     {"send", "TRANSACTION_ABORTABLE", ErrorRow::kFault,
@@ -186,12 +194,13 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
     {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH", ErrorRow::kFault,
      "a newer producer had started with the same {producer transactional.id}",
      was<Circumstance::kReplaced>, ClientErrorKind::kReplaced},
+    {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH INVALID_TXN_STATE", ErrorRow::kFault,
+     "the coordinator had aborted the transaction after {producer transaction.timeout.ms}",
+     was<Circumstance::kTransactionTimedOut>, ClientErrorKind::kTransactionTimeout},
     {"", "PRODUCER_FENCED INVALID_PRODUCER_EPOCH", ErrorRow::kFault,
-     "a transaction took longer than {producer transaction.timeout.ms}, or a newer producer has "
-     "{producer transactional.id}"},
+     "the producer's epoch was no longer current, for a reason that is not known"},
     {"", "INVALID_PRODUCER_ID_MAPPING", ErrorRow::kFault,
-     "the coordinator had lost the transactional id, or dropped it after {brokers "
-     "transactional.id.expiration.ms}"},
+     "the coordinator no longer knew the producer id of {producer transactional.id}"},
 
     // --- Joining a group.
     {"", "INVALID_SESSION_TIMEOUT", ErrorRow::kRefusal,
@@ -224,21 +233,24 @@ constexpr auto kErrorTable = std::to_array<ErrorRow>({
      "max.poll.records}) took longer than {consumer max.poll.interval.ms}",
      was<Circumstance::kPolledTooLate>, ClientErrorKind::kLatePoll},
     {"", kEvicted, ErrorRow::kFault,
-     "the group had continued without this member after a rebalance or {brokers "
-     "group.consumer.session.timeout.ms}",
-     has_consumer_protocol},
+     "the coordinator had removed this member after {brokers group.consumer.session.timeout.ms} "
+     "without a heartbeat",
+     [](const ErrorCase& one) {
+         return was<Circumstance::kSessionExpired>(one) && has_consumer_protocol(one);
+     }},
     {"", kEvicted, ErrorRow::kFault,
-     "the group had continued without this member after a rebalance or {consumer "
-     "session.timeout.ms}"},
+     "the coordinator had removed this member after {consumer session.timeout.ms} without a "
+     "heartbeat",
+     was<Circumstance::kSessionExpired>},
+    {"", kEvicted, ErrorRow::kFault,
+     "this member had not completed a rebalance within {consumer max.poll.interval.ms}",
+     was<Circumstance::kMissedRebalance>},
+    {"", kEvicted, ErrorRow::kFault, "the group had changed since this member last joined it"},
     {"commit", "REBALANCE_IN_PROGRESS", ErrorRow::kFault, "the group was in a rebalance"},
     {"commit", "OFFSET_METADATA_TOO_LARGE", ErrorRow::kRefusal,
      "the metadata of an offset exceeds {brokers offset.metadata.max.bytes}"},
     {"commit", "REQUEST_TIMED_OUT", ErrorRow::kFault,
      "no coordinator stored the offsets within {consumer default.api.timeout.ms}"},
-    {"poll", "REQUEST_TIMED_OUT", ErrorRow::kFault, ""},
-    {"", "REQUEST_TIMED_OUT", ErrorRow::kFault,
-     "the call did not end within {producer max.block.ms}, or a send within {producer "
-     "delivery.timeout.ms}"},
 });
 
 /// If the stopwatch was running at the time `at`, returns the time at which it had started.
@@ -252,7 +264,6 @@ std::optional<sim::Instant> running_since(const Outages::Stopwatch& watch, sim::
 /// `limit` is the value of max.block.ms.
 bool was_blocked(const state::Send& send, const std::string& limit,
                  const OutageEvidence& evidence) {
-    if (evidence.run.ledger().word(send.error) != "REQUEST_TIMED_OUT") return false;
     const sim::Duration took = evidence.times.of(send.ended) - evidence.times.of(send.invoked);
     return !limit.empty() && std::llabs(sim::whole_ms(took) - std::atoll(limit.c_str())) <= 1;
 }
@@ -265,18 +276,37 @@ bool was_aborted(const state::Send& send, const state::Ledger& ledger) {
            transaction.end_began < send.ended;
 }
 
-/// Returns true if a producer was fenced after another producer had started with the same
-/// transactional id.
-bool was_replaced(const ClientError& error, const OutageEvidence& evidence) {
-    if (error.error != "PRODUCER_FENCED" && error.error != "INVALID_PRODUCER_EPOCH") return false;
+/// Returns what has raised the epoch of a transactional producer since it got its id, or kNone.
+Circumstance why_fenced(const ClientError& error, const OutageEvidence& evidence) {
     const ProducerSetup* own = evidence.run.setup().producer(error.client);
-    if (!own || own->transactional_id.empty()) return false;
-    return std::ranges::any_of(evidence.run.setup().producers, [&](const ProducerSetup& other) {
-        const sim::Instant start = evidence.times.start_of(other.name);
-        return other.transactional_id == own->transactional_id &&
-               evidence.times.start_of(own->name) < start &&
-               start <= evidence.times.of(error.first);
-    });
+    if (!own || own->transactional_id.empty() ||
+        !names_in("PRODUCER_FENCED INVALID_PRODUCER_EPOCH INVALID_TXN_STATE").contains(error.error))
+        return Circumstance::kNone;
+    TimeSpan span{sim::Instant::origin(), evidence.times.of(error.first)};
+    for (const TimeSpan each : evidence.times.without_id(own->name)) {
+        if (each.to < span.to) span.from = each.to;
+    }
+    // A producer without an id asks for one, and that request fences the other producers.
+    const auto has_asked = [&](const ProducerSetup& other) {
+        return &other != own && other.transactional_id == own->transactional_id &&
+               std::ranges::any_of(evidence.times.without_id(other.name), [&](TimeSpan each) {
+                   return overlap(each, span) >= sim::Duration::zero();
+               });
+    };
+    if (std::ranges::any_of(evidence.run.setup().producers, has_asked))
+        return Circumstance::kReplaced;
+    return evidence.times.transaction_timeout(own->transactional_id, span)
+               ? Circumstance::kTransactionTimedOut
+               : Circumstance::kNone;
+}
+
+Circumstance circumstance_of(model::Awaited awaited) {
+    switch (awaited) {
+        case model::Awaited::kMetadata: return Circumstance::kNoMetadata;
+        case model::Awaited::kBufferMemory: return Circumstance::kFullBuffer;
+        case model::Awaited::kDelivery: return Circumstance::kExpired;
+        default: return Circumstance::kBlocked;
+    }
 }
 
 /// Fills in the cause, the settings and `is_refusal` of an error from kErrorTable. An error that is
@@ -329,7 +359,9 @@ void ClientErrors::on_event(const Events& event) {
                           .error = std::string(error),
                           .topic = std::string(partition.empty() ? partition : topic_of(partition)),
                           .first = event.id},
-                         polled_too_late_.contains(client)});
+                         error == "REQUEST_TIMED_OUT"
+                             ? recorded_timeout(client, event.id, event.at)
+                             : sim::value_or(evictions_, client, Circumstance::kNone)});
     };
     if (const auto* call = event.as<model::CallFailed>()) {
         add(call->call, call->error, call->partition);
@@ -350,8 +382,18 @@ void ClientErrors::on_event(const Events& event) {
             rejections_[{client, std::string(topic_of(retried->partition))}].push_back(event.at);
     } else if (const auto* rebalance = event.as<model::ConsumerRebalanceBegan>()) {
         on_rebalance(client, *rebalance);
-    } else if (event.as<model::ConsumerRebalanceEnded>()) {
-        polled_too_late_.erase(client);
+    } else if (const auto* timeout = event.as<model::ProducerTimedOut>()) {
+        timeouts_[client].try_emplace(event.id, event.at, circumstance_of(timeout->awaited));
+    } else if (const auto* removed = event.as<model::GroupMemberRemoved>()) {
+        const std::string& name = consumers_[std::string(removed->member)];
+        if (removed->reason == model::MemberRemoval::kSessionExpired)
+            evictions_.try_emplace(name, Circumstance::kSessionExpired);
+        if (removed->reason == model::MemberRemoval::kRebalanceTimeout)
+            evictions_.try_emplace(name, Circumstance::kMissedRebalance);
+    } else if (const auto* joined = event.as<model::ConsumerRebalanceEnded>()) {
+        std::erase_if(consumers_, [&](const auto& each) { return each.second == client; });
+        consumers_[std::string(joined->member)] = client;
+        evictions_.erase(client);
         failed_commits_.erase(client);
     } else if (const auto* invented = event.as<model::AnswerInvented>()) {
         invented_.try_emplace({invented->peer, std::string(invented->error)}, event.id);
@@ -364,11 +406,43 @@ void ClientErrors::on_event(const Events& event) {
 void ClientErrors::on_rebalance(const std::string& client,
                                 const model::ConsumerRebalanceBegan& fact) {
     if (fact.reason != model::kPollTimeoutReason) return;
-    polled_too_late_.insert(client);
-    for (const std::size_t each : failed_commits_[client]) told_[each].has_polled_too_late = true;
+    evictions_[client] = Circumstance::kPolledTooLate;
+    for (const std::size_t each : failed_commits_[client])
+        told_[each].circumstance = Circumstance::kPolledTooLate;
 }
 
-/// Returns the circumstance that explains why a send timed out. If the producer had not chosen a
+Circumstance ClientErrors::recorded_timeout(const std::string& client, sim::EventId failure,
+                                            sim::Instant at) const {
+    const auto& all = sim::value_or_empty(timeouts_, client);
+    const auto next = all.lower_bound(failure);
+    if (next == all.begin()) return Circumstance::kNone;
+    const auto [time, kind] = std::prev(next)->second;
+    return time == at ? kind : Circumstance::kNone;
+}
+
+Circumstance ClientErrors::circumstance_of_send(const std::string& client, const state::Send& send,
+                                                const OutageEvidence& evidence) const {
+    using enum Circumstance;
+    const std::string& error = evidence.run.ledger().word(send.error);
+    const bool was_sent = send.batch != state::kNoNumber;
+    if (error == "TRANSACTION_ABORTABLE" && was_aborted(send, evidence.run.ledger()))
+        return kAborted;
+    if (error != "REQUEST_TIMED_OUT") return was_sent ? kNone : kNeverSent;
+    Circumstance timeout = recorded_timeout(client, send.ended, evidence.times.of(send.ended));
+    if (!timeouts_.contains(client)) {
+        // A Java producer records no timeouts, but the alternatives can be ruled out.
+        const auto value = [&](const char* key) {
+            return evidence.run.setup().value_of(KeyOwner::kProducer, client, key);
+        };
+        if (!was_sent && was_blocked(send, value("max.block.ms"), evidence)) return kBlocked;
+        if (value("retries") == kEndlessRetries) timeout = kExpired;
+    }
+    if (timeout != kExpired) return timeout;
+    const Circumstance state = circumstance_of_timeout(client, send, evidence);
+    return state != kNone ? state : was_sent ? kExpired : kNeverSent;
+}
+
+/// Returns the state of the partition in which a send expired. If the producer had not chosen a
 /// partition yet, the circumstance must apply to all partitions of the topic.
 Circumstance ClientErrors::circumstance_of_timeout(const std::string& client,
                                                    const state::Send& send,
@@ -405,7 +479,8 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
     std::map<std::array<std::string, 5>, ClientError> by_cause;
     std::map<std::pair<std::array<std::string, 4>, Circumstance>, ClientError*> known;
     const auto count = [&](ClientError error, Circumstance circumstance) {
-        if (was_replaced(error, evidence)) circumstance = Circumstance::kReplaced;
+        if (const Circumstance why = why_fenced(error, evidence); why != Circumstance::kNone)
+            circumstance = why;
         const auto fault = invented_.find({run.processes().find(error.client).host, error.error});
         if (fault != invented_.end() && fault->second < error.first)
             circumstance = Circumstance::kInvented;
@@ -418,32 +493,21 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
         }
         same->times += 1;
     };
-    for (const auto& [error, has_polled_too_late] : told_)
-        count(error, has_polled_too_late ? Circumstance::kPolledTooLate : Circumstance::kNone);
+    for (const auto& [error, circumstance] : told_) count(error, circumstance);
     const state::Ledger& ledger = run.ledger();
     for (std::uint32_t producer = 0; producer < ledger.sends().producers(); ++producer) {
         const std::string& name = ledger.sends().producer_name(producer);
-        const std::string max_block =
-            run.setup().value_of(KeyOwner::kProducer, name, "max.block.ms");
         for (const state::Send& send : ledger.sends().of(producer)) {
             if (send.ok() || send.error == state::kNoNumber) continue;
             const std::string &error = ledger.word(send.error), &topic = ledger.word(send.topic);
             // No error was returned to the application.
             if (error.empty() || error == "CLIENT_CRASHED") continue;
-            Circumstance circumstance = error == "REQUEST_TIMED_OUT"
-                                            ? circumstance_of_timeout(name, send, evidence)
-                                            : Circumstance::kNone;
-            if (circumstance == Circumstance::kNone && send.batch == state::kNoNumber)
-                circumstance = was_blocked(send, max_block, evidence) ? Circumstance::kBlocked
-                                                                      : Circumstance::kNeverSent;
-            if (error == "TRANSACTION_ABORTABLE" && was_aborted(send, ledger))
-                circumstance = Circumstance::kAborted;
             count({.client = name,
                    .call = "send",
                    .error = error,
                    .topic = topic,
                    .first = send.ended},
-                  circumstance);
+                  circumstance_of_send(name, send, evidence));
         }
     }
     std::vector<ClientError> all;

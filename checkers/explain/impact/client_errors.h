@@ -22,24 +22,31 @@ enum class Circumstance : std::uint8_t {
     kNone,
     kInvented,     // A fault injected this error.
     kNeverSent,    // The records were never part of a request.
-    kBlocked,      // send() itself timed out, after max.block.ms.
+    kBlocked,      // The call itself timed out, after max.block.ms.
+    kNoMetadata,   // Likewise, and the producer has recorded that it waited for metadata.
+    kFullBuffer,   // Likewise, for room in its buffer.
+    kExpired,      // delivery.timeout.ms passed, and no state of the cluster explains that.
     kNoLeader,     // The partition had no leader.
     kUnreachable,  // The leader advertised an address that clients cannot reach.
     kBelowMinIsr,  // The ISR was too small, and the leader had rejected an attempt for that reason.
     kStalledIsr,   // The leader waited for an in-sync replica that did not fetch.
     kAborted,      // The application had aborted the transaction of the records.
     kReplaced,     // A newer producer with the same transactional.id had started.
-    kPolledTooLate,  // The member had exceeded max.poll.interval.ms.
+    kPolledTooLate,        // The member had exceeded max.poll.interval.ms.
+    kSessionExpired,       // The coordinator had removed the member at the end of its session.
+    kMissedRebalance,      // The coordinator had removed the member at the rebalance timeout.
+    kTransactionTimedOut,  // The coordinator had aborted the producer's transaction.
 };
 
 /// Collects the errors that clients return to their applications. Errors of automatic commits are
 /// not included, because Kafka's consumer only logs them.
 class ClientErrors {
 public:
-    using Events = EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
-                           model::ProducerFailed, model::TransactionEnded,
-                           model::ProducerBatchRetried, model::ConsumerRebalanceBegan,
-                           model::ConsumerRebalanceEnded, model::AnswerInvented>;
+    using Events =
+        EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
+                model::ProducerFailed, model::TransactionEnded, model::ProducerBatchRetried,
+                model::ConsumerRebalanceBegan, model::ConsumerRebalanceEnded, model::AnswerInvented,
+                model::ProducerTimedOut, model::GroupMemberRemoved>;
 
     /// Requires: `trace` outlives this object.
     explicit ClientErrors(const sim::Trace& trace) : trace_(trace) {}
@@ -54,12 +61,15 @@ private:
     /// One error of a call other than a send.
     struct Told {
         ClientError error;
-        bool has_polled_too_late;
+        Circumstance circumstance;
     };
 
     void on_rebalance(const std::string& client, const model::ConsumerRebalanceBegan& fact);
-    /// Returns why a send timed out. `unreachable` contains the brokers that advertise an address
-    /// that clients cannot reach.
+    /// Returns the timeout that the producer has recorded at the time of a failure, or kNone.
+    Circumstance recorded_timeout(const std::string& client, sim::EventId failure,
+                                  sim::Instant at) const;
+    Circumstance circumstance_of_send(const std::string& client, const state::Send& send,
+                                      const OutageEvidence& evidence) const;
     Circumstance circumstance_of_timeout(const std::string& client, const state::Send& send,
 
                                          const OutageEvidence& evidence) const;
@@ -71,8 +81,11 @@ private:
     /// For each member, the indexes in `told_` of the commits that failed since the member last
     /// joined.
     std::map<std::string, std::vector<std::size_t>> failed_commits_;
-    /// The members that called poll() too late and have not rejoined yet.
-    std::set<std::string> polled_too_late_;
+    /// The reason why each consumer is out of its group, until it has rejoined.
+    std::map<std::string, Circumstance> evictions_;
+    std::map<std::string, std::string> consumers_;  // By member id.
+    /// The time and the kind of each timeout, by producer and event.
+    std::map<std::string, std::map<sim::EventId, std::pair<sim::Instant, Circumstance>>> timeouts_;
     /// The times at which a leader rejected a batch because the ISR was too small, by producer and
     /// topic.
     std::map<std::pair<std::string, std::string>, std::vector<sim::Instant>> rejections_;

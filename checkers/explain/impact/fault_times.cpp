@@ -53,28 +53,26 @@ void FaultTimes::on_event(const Events& event) {
         last_at_ = event.at;
         const bool lasts = began->lasting == model::Lasting::kUntilEnd;
         if (lasts) open_.insert(began->fault);
-        faults_.insert_or_assign(
-            began->fault,
-            Fault{{event.at, lasts ? sim::Instant::never() : event.at}, name_of_fault(*began)});
+        const bool blocks = names_in("cut partition stall").contains(began->action);
+        faults_.insert_or_assign(began->fault,
+                                 Fault{{event.at, lasts ? sim::Instant::never() : event.at},
+                                       blocks ? began->sides : decltype(began->sides)()});
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         last_at_ = event.at;
         if (open_.erase(ended->fault) > 0) faults_.at(ended->fault).span.to = event.at;
     }
 }
 
-std::string FaultTimes::during(TimeSpan span) const {
-    const Fault* most = nullptr;
-    for (const auto& [number, fault] : faults_) {
-        if (fault.span.from >= span.to) continue;
-        // If several faults overlap the span equally, prefer the fault that started last. The
-        // earlier faults alone had not caused the wait.
-        const auto rank = [&](const Fault& each) {
-            return std::pair(overlap(each.span, span), each.span.from);
+bool FaultTimes::separated(const std::string& one, const std::string& other, TimeSpan span) const {
+    return std::ranges::any_of(faults_, [&](const auto& entry) {
+        const Fault& fault = entry.second;
+        const auto side_of = [&](const std::string& name) {
+            return sim::find_where(fault.sides,
+                                   [&](const auto& side) { return sim::contains(side, name); });
         };
-        if (!most || rank(fault) > rank(*most)) most = &fault;
-    }
-    if (!most) return {};
-    return (most->span.to <= span.from ? " after " : " during ") + most->name;
+        return overlap(fault.span, span) * 2 >= span.length() && side_of(one) && side_of(other) &&
+               side_of(one) != side_of(other);
+    });
 }
 
 FaultPeriod FaultTimes::period_of(sim::Instant at) const {

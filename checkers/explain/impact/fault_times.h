@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <vector>
 
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_impact.h"
@@ -13,11 +14,6 @@
 #include "sim/trace.h"
 
 namespace assize::checkers {
-
-/// Returns the length of the overlap of two spans. The result is negative if the spans are apart.
-inline sim::Duration overlap(TimeSpan a, TimeSpan b) {
-    return std::min(a.to, b.to) - std::max(a.from, b.from);
-}
 
 /// Returns a phrase such as "the crash of broker-1".
 std::string name_of_fault(const model::FaultBegan& fault);
@@ -35,10 +31,9 @@ public:
     FaultPeriod period_of(sim::Instant at) const;
     /// Returns true if no fault had started before the event.
     bool is_before_faults(sim::EventId event) const { return !first_ || event < *first_; }
-    /// Returns a text such as " during the crash of broker-1" for the fault that overlaps the span
-    /// most. The text says "after" if the nearest fault had already ended. Returns an empty string
-    /// if no fault had started.
-    std::string during(TimeSpan span) const;
+    /// Returns true if a fault let no traffic pass between two processes, in one direction or in
+    /// both, for at least half of the span.
+    bool separated(const std::string& one, const std::string& other, TimeSpan span) const;
     /// Returns the first time in `span` at which a fault was active, or Instant::never().
     sim::Instant first_active(TimeSpan span) const;
     /// Returns the start of a send whose event is at `at`. The time that the record seems to have
@@ -55,7 +50,7 @@ private:
 
     struct Fault {
         TimeSpan span;
-        std::string name;  // "the crash of broker-1"
+        std::vector<std::vector<std::string>> sides;  // Empty unless the fault blocks all traffic.
     };
 
     std::map<std::int64_t, Fault> faults_;  // By the fault's number in the plan.

@@ -12,16 +12,13 @@
 #include <utility>
 
 #include "checkers/core/witness.h"
+#include "checkers/explain/impact/awaited_member.h"
+#include "sim/numbers.h"
 #include "sim/stable_sort.h"
 
 namespace assize::checkers {
 
 namespace {
-
-struct OutageCause {
-    std::string text;
-    std::string setting = {};
-};
 
 /// The names of a topic's replication settings. For an internal topic, these are broker settings.
 struct ReplicationKeys {
@@ -36,9 +33,8 @@ constexpr ReplicationKeys kKeysOfTransactions{"__transaction_state",
                                               "transaction.state.log.replication.factor",
                                               "transaction.state.log.min.isr"};
 
-/// Returns a cause whose text ends with the key and the value of the timeout that had to expire.
-OutageCause until_timeout(std::string_view text, std::string_view key, sim::Duration value) {
-    return {fmt::format("{} {}={}", text, key, sim::whole_ms(value)), std::string(key)};
+const char* session_key(const RunConfig& setup) {
+    return setup.has_zookeeper() ? "zookeeper.session.timeout.ms" : "broker.session.timeout.ms";
 }
 
 class OutageSearch : OutageEvidence {
@@ -78,10 +74,11 @@ public:
 private:
     void add(OutageKind kind, std::string subject, TimeSpan span, std::string what,
              OutageCause cause, std::string partition, sim::Duration listed_above) {
-        found_.push_back({{kind, std::move(subject), span, std::move(what), std::move(cause.text),
-                           std::move(cause.setting)},
-                          std::move(partition),
-                          listed_above});
+        found_.push_back(
+            {{kind, std::move(subject), span, std::move(what), std::move(cause.text),
+              std::move(cause.setting), 1, std::move(cause.processes), std::move(cause.events)},
+             std::move(partition),
+             listed_above});
     }
 
     /// Returns true if the outages found so far for this kind and subject cover at least half of
@@ -95,38 +92,39 @@ private:
         return shared * 2 >= span.length();
     }
 
-    /// Returns a text that says why brokers in `brokers` were not running at the start of `span`.
-    std::string absent_at_begin(const Outages::Brokers& brokers, TimeSpan span) const {
-        std::vector<std::string> texts;
+    /// Names the brokers that were not running at the start of `span`, or could not reach `peer`.
+    OutageCause missing_at_begin(const Outages::Brokers& brokers, TimeSpan span,
+                                 const std::string& peer) const {
+        OutageCause cause;
         for (const std::int32_t broker : brokers) {
             const std::string name = setup_.node_name(broker);
             const auto* absence = times.absence_of(name, begin_of(span));
+            if (!absence && faults.separated(name, peer, begin_of(span)))
+                cause.name(name, fmt::format("{} was cut off from {}", name, peer));
             if (!absence) continue;
             // A short first absence does not explain a long outage, but a crash loop does.
             const auto again = std::ranges::count_if(
                 run.processes().find(name).deaths,
                 [&](const auto& each) { return each.at > absence->span.to && each.at < span.to; });
-            texts.push_back(absence->text);
+            cause.name(name, absence->text);
             if (again > 0)
-                texts.back() += again == 1 ? " and stopped once more"
-                                           : fmt::format(" and stopped {} more times", again);
+                cause.text += again == 1 ? " and stopped once more"
+                                         : fmt::format(" and stopped {} more times", again);
         }
-        return fmt::format("{}", fmt::join(texts, ", "));
+        return cause;
     }
+
     static TimeSpan begin_of(TimeSpan span) {
         return {span.from, std::min(span.to, span.from + kNoticedWait)};
     }
 
-    OutageCause until_session_ends(std::string_view text) const {
-        return until_timeout(
-            text,
-            setup_.has_zookeeper() ? "zookeeper.session.timeout.ms" : "broker.session.timeout.ms",
-            setup_.cluster.session_timeout);
+    OutageCause until_session_ends(const OutageCause& start) const {
+        return until_timeout(start, session_key(setup_), session_timeout_);
     }
     /// Returns true if `span` is short enough to be explained by a broker's session timeout and the
     /// recovery that follows.
     bool is_within_session(TimeSpan span) const {
-        return span.length() <= setup_.cluster.session_timeout * 5 / 4 + kNoticedWait * 2;
+        return span.length() <= session_timeout_ * 5 / 4 + kNoticedWait * 2;
     }
 
     // --- Controllers.
@@ -136,7 +134,7 @@ private:
     /// `span`. Otherwise the wait may have been for the quorum, because ZooKeeper renews all
     /// sessions when it elects a leader.
     bool waited_for_controller_session(TimeSpan span) const {
-        const TimeSpan last{span.to - setup_.cluster.session_timeout * 3 / 4, span.to};
+        const TimeSpan last{span.to - session_timeout_ * 3 / 4, span.to};
         const std::vector<std::string> voters = run.voters();
         const auto down = std::ranges::count_if(voters, [&](const std::string& name) {
             return times.absence_of(name, last) != nullptr;
@@ -157,12 +155,15 @@ private:
             cause.text = fmt::format("{} of {} {} {} down", down, voters.size(),
                                      has_zookeeper ? "ZooKeeper servers" : "controllers",
                                      down == 1 ? "was" : "were");
+            for (const std::string& name : voters) {
+                if (times.was_mostly_absent(name, span)) cause.processes.push_back(name);
+            }
             if (has_zookeeper) cause.text += ", so the ensemble had no quorum";
             if (has_zookeeper && waited_for_controller_session(span)) {
-                cause.text = until_session_ends(
-                                 cause.text +
-                                 ", and afterwards the old controller's session expired only after")
-                                 .text;
+                cause.text =
+                    until_session_ends(
+                        cause + ", and afterwards the old controller's session expired only after")
+                        .text;
             }
             // Suggest a larger quorum only if at most two voters are down. With more failures, even
             // five voters would have no majority.
@@ -170,10 +171,11 @@ private:
                 cause.setting = has_zookeeper ? "zookeeper.connect" : "controller.quorum.voters";
             }
         } else if (absence && has_zookeeper && is_within_session(span)) {
-            cause = until_session_ends(absence->text + ", and a controller is replaced only after");
+            cause = until_session_ends(cause_by(*absence) +
+                                       ", and a controller is replaced only after");
         } else {
-            cause.text = (absence ? absence->text + ", and " : "") +
-                         "no other controller was elected" + faults.during(span);
+            cause = (absence ? cause_by(*absence) + ", and " : cause) +
+                    "no other controller was elected";
         }
         add(Kind::kNoController, "", span, "no controller was active", std::move(cause), "",
             has_quorum ? kOrdinaryWait : kNoticedWait);
@@ -200,7 +202,7 @@ private:
             found(Kind::kStalledIsr, span,
                   has_acks_all ? "acknowledged nothing with acks=all"
                                : "gave consumers no new record",
-                  why_stalled(partition.state_at(span.from), span));
+                  why_stalled(partition, span));
         }
     }
 
@@ -208,76 +210,87 @@ private:
                               TimeSpan span) const {
         const Outages::State& state = partition.state_at(span.from);
         const std::string leader = setup_.node_name(state.leader);
-        std::string text = absent_at_begin({state.leader}, span);
-        const bool was_absent = !text.empty();
-        if (!was_absent) text = leader + " stopped being the leader" + faults.during(span);
+        OutageCause cause = missing_at_begin({state.leader}, span, leader);
+        const bool was_absent = !cause.processes.empty();
+        if (!was_absent) cause.name(leader, leader + " stopped being the leader");
         const std::string rejoin =
             !times.waited_for_old_session(leader, span)
                 ? ""
-                : until_session_ends("; after its restart " + leader +
-                                     " could not register until its old session had expired, after")
+                : until_session_ends(
+                      {"; after its restart " + leader +
+                       " could not register until its old session had expired, after"})
                       .text;
-        if (state.replicas.size() == 1) {
-            return {fmt::format("{}, and {} has no other replica{}", text, partition.name, rejoin),
-                    keys.replicas};
-        }
+        if (state.replicas.size() == 1)
+            return cause.fixed_by(keys.replicas) +
+                   fmt::format(", and {} has no other replica{}", partition.name, rejoin);
         const bool has_successor = std::ranges::any_of(state.isr, [&](std::int32_t broker) {
             return broker != state.leader &&
                    !times.was_mostly_absent(setup_.node_name(broker), span);
         });
-        if (!has_successor) {
-            return {text + ", and no other in-sync replica was running" + rejoin, keys.replicas};
-        }
-        if (was_absent && span.length() > kNoticedWait && is_within_session(span)) {
-            return until_session_ends(text + ", and a leader is replaced only after");
-        }
-        if (!is_mostly(Kind::kNoController, "", span)) return {text};
-        text += ", and no controller could elect another leader";
+        if (!has_successor)
+            return cause.fixed_by(keys.replicas) + ", and no other in-sync replica was running" +
+                   rejoin;
+        if (was_absent && span.length() > kNoticedWait && is_within_session(span))
+            return until_session_ends(cause + ", and a leader is replaced only after");
+        if (!is_mostly(Kind::kNoController, "", span)) return cause;
+        cause.text += ", and no controller could elect another leader";
         // A new controller or a new ZooKeeper leader renews the sessions of all brokers, including
         // a dead leader's. The partition may therefore have waited for another session timeout.
         const bool waited_for_session =
             std::ranges::any_of(outages.without_controller(), [&](TimeSpan each) {
                 const TimeSpan rest{each.to, span.to};
-                return rest.length() >= setup_.cluster.session_timeout * 3 / 4 &&
-                       is_within_session(rest) && times.was_mostly_absent(leader, rest);
+                return rest.length() >= session_timeout_ * 3 / 4 && is_within_session(rest) &&
+                       times.was_mostly_absent(leader, rest);
             });
-        if (!waited_for_session || span.to == run.now()) return {text};
-        return {until_session_ends(text + "; afterwards its session expired only after").text};
+        if (!waited_for_session || span.to == run.now()) return cause;
+        return until_session_ends(cause + "; afterwards its session expired only after");
     }
 
     OutageCause why_below_min_isr(const Outages::State& state, const ReplicationKeys& keys,
                                   TimeSpan span) const {
         Outages::Brokers missing = state.replicas;
         std::erase_if(missing, [&](std::int32_t id) { return std::ranges::count(state.isr, id); });
-        std::string who = absent_at_begin(missing, span);
-        if (who.empty() && !missing.empty()) {
-            std::vector<std::string> names;
-            for (const std::int32_t broker : missing) names.push_back(setup_.node_name(broker));
-            who = fmt::format("{} {} out of the ISR{}", fmt::join(names, " and "),
-                              names.size() == 1 ? "was" : "were", faults.during(span));
+        OutageCause cause = missing_at_begin(missing, span, setup_.node_name(state.leader));
+        for (const std::int32_t broker : missing) {
+            const std::string name = setup_.node_name(broker);
+            if (!sim::contains(cause.processes, name))
+                cause.name(name, name + " was out of the ISR");
         }
-        return {fmt::format("{}{} of {} replicas in sync, with {}={}",
-                            who.empty() ? "" : who + ", which left ", state.isr.size(),
-                            state.replicas.size(), keys.min_isr, state.min_isr),
-                state.min_isr > 2 ? keys.min_isr : keys.replicas};
+        return cause.fixed_by(state.min_isr > 2 ? keys.min_isr : keys.replicas) +
+               fmt::format("{}{} of {} replicas in sync, with {}={}",
+                           missing.empty() ? "" : ", which left ", state.isr.size(),
+                           state.replicas.size(), keys.min_isr, state.min_isr);
     }
 
-    OutageCause why_stalled(const Outages::State& state, TimeSpan span) const {
-        const std::string absent = absent_at_begin(state.isr, span);
-        const std::string text =
-            absent.empty() ? "a follower did not fetch" + faults.during(span) : absent;
+    /// Names the followers whose removal from the ISR has ended a stall.
+    OutageCause dropped_followers(const Outages::State& before, const Outages::State& after) const {
+        constexpr const char* kClause = " did not copy the new records";
+        OutageCause cause;
+        for (const std::int32_t broker : before.isr) {
+            if (before.leader == after.leader && !sim::contains(after.isr, broker))
+                cause.name(setup_.node_name(broker), setup_.node_name(broker) + kClause);
+        }
+        return cause.processes.empty() ? OutageCause{"a follower"} + kClause : cause;
+    }
+
+    OutageCause why_stalled(const Outages::Partition& partition, TimeSpan span) const {
+        const Outages::State& state = partition.state_at(span.from);
+        OutageCause cause = missing_at_begin(state.isr, span, setup_.node_name(state.leader));
+        const auto is_absent = [&](const std::string& name) {
+            return times.absence_of(name, begin_of(span)) != nullptr;
+        };
+        const bool is_fenced =
+            std::ranges::any_of(cause.processes, is_absent) && is_within_session(span);
+        if (cause.processes.empty()) cause = dropped_followers(state, partition.state_at(span.to));
         const sim::Duration lag = setup_.cluster.replica_lag_time_max;
-        const bool is_fenced = !absent.empty() && is_within_session(span);
-        if (!is_fenced && is_mostly(Kind::kNoController, "", span)) {
-            return {text + ", and without a controller the ISR cannot shrink"};
-        }
-        if (is_fenced && setup_.cluster.session_timeout <= lag) {
-            return until_session_ends(text + ", and a replica leaves the ISR only after");
-        }
+        if (!is_fenced && is_mostly(Kind::kNoController, "", span))
+            return cause + ", and without a controller the ISR cannot shrink";
+        if (is_fenced && session_timeout_ <= lag)
+            return until_session_ends(cause + ", and a replica leaves the ISR only after");
         if (span.length() > lag * 3 / 2 + kNoticedWait)
-            return {text + ", and the ISR did not shrink"};
-        if (!is_fenced && span.length() < lag / 2) return {text};
-        return until_timeout(text + ", and a replica leaves the ISR only after",
+            return cause + ", and the ISR did not shrink";
+        if (!is_fenced && span.length() < lag / 2) return cause;
+        return until_timeout(cause + ", and a replica leaves the ISR only after",
                              "replica.lag.time.max.ms", lag);
     }
 
@@ -320,7 +333,7 @@ private:
         for (const state::ReadSpan& next : ledger_.read_spans().all()) {
             if (!next.is_of_group() || next.assigned == state::kNoEvent) continue;
             const auto* last = std::exchange(owners[{next.group, next.partition}], &next);
-            if (last) find_handover(*last, times.of(next.assigned));
+            last ? find_handover(*last, times.of(next.assigned)) : find_first_owner(next);
         }
         for (const auto& [key, last] : owners) {
             // If the partition's topic still exists, count the time from the last owner's exit to
@@ -331,6 +344,33 @@ private:
             if (partition && !partition->topic_id.empty() && !is_renewed)
                 find_handover(*last, run.now());
         }
+    }
+
+    /// A member can fail after it has joined, and before it has received its first assignment.
+    void find_first_owner(const state::ReadSpan& first) {
+        const std::string& group = ledger_.group_name(first.group);
+        const std::string& partition = ledger_.partition_name(first.partition);
+        const ConsumerSetup* owner =
+            setup_.consumer(ledger_.read_spans().reader_name(first.reader));
+        const Outages::Partition* known = outages.find(partition);
+        if (!known || !owner || !owner->membership) return;
+        const sim::Instant until = times.of(first.assigned);
+        const std::vector<sim::Instant> expirations = outages.group(group).expirations;
+        const auto expired = std::ranges::lower_bound(expirations, until - kOrdinaryWait);
+        const auto* absence = times.absence_of(owner->name, {until - kOrdinaryWait, until});
+        TimeSpan span{absence ? absence->span.from : until, until};
+        if (expired != expirations.end() && *expired <= until) {
+            span.from = *expired - owner->membership->session_timeout;
+            absence = nullptr;
+        }
+        span.from = std::max(span.from, known->states.front().since);
+        if (span.length() <= kOrdinaryWait ||
+            (absence && !times.was_mostly_absent(owner->name, span)))
+            return;
+        add(Kind::kDeadMember, group, span,
+            fmt::format("group {} had no running owner of {}", group, partition),
+            why_member_is_awaited(group, owner->name, span, absence, *this), partition,
+            kNoticedWait);
     }
 
     void find_handover(const state::ReadSpan& last, sim::Instant until) {
@@ -345,13 +385,13 @@ private:
         if (absence) span.from = std::min(span.from, absence->span.from);
         if (span.length() <= kNoticedWait) return;
         if (absence) {
-            OutageCause cause = why_member_is_awaited(group, owner, span, absence);
+            OutageCause cause = why_member_is_awaited(group, owner, span, absence, *this);
             if (cause.setting.empty() && is_mostly(Kind::kNoGroupCoordinator, group, span)) {
                 cause.text +=
                     ", and the group had no coordinator that could reassign the partition";
             } else if (cause.setting.empty() && span.length() > kOrdinaryWait &&
                        !times.was_mostly_absent(owner, span)) {
-                cause.text += " at first, and afterwards no member took over the partition";
+                cause.text += " at first. The cause of the remaining wait is not known";
             }
             return add(Kind::kDeadMember, group, span,
                        fmt::format("group {} had no running owner of {}", group, partition),
@@ -361,64 +401,7 @@ private:
         if (is_mostly(Kind::kNoGroupCoordinator, group, span)) return;
         if (times.rejection_of(owner, topic_of(partition), span)) return;
         add(Kind::kRebalance, group, span, fmt::format("group {} was in a rebalance", group),
-            why_member_is_awaited(group, owner, span, nullptr), partition, kOrdinaryWait);
-    }
-
-    /// Returns why a group had to wait for a member during `span`. The function searches a whole
-    /// session timeout for the member's absence, because the group waits for the old process even
-    /// if the member has already restarted.
-    std::string why_member_was_silent(const MembershipSetup& member, TimeSpan span) const {
-        for (const ConsumerSetup& each : setup_.consumers) {
-            if (!each.membership || each.membership->group != member.group) continue;
-            const auto* absence =
-                times.absence_of(each.name, {span.to - member.session_timeout, span.to});
-            if (absence && !absence->is_in_order) return absence->text;
-        }
-        return "a member did not respond" + faults.during(span);
-    }
-
-    OutageCause why_member_is_awaited(const std::string& group, const std::string& owner,
-                                      TimeSpan span, const RunTimes::Absence* absence) const {
-        const ConsumerSetup* consumer = setup_.consumer(owner);
-        const Outages::Group known = outages.group(group);
-        const bool has_expired = std::ranges::any_of(
-            known.expirations, [&](sim::Instant at) { return span.from < at && at <= span.to; });
-        if (!consumer || !consumer->membership)
-            return {absence ? absence->text : "its members changed"};
-        const MembershipSetup& member = *consumer->membership;
-        const auto until_member_expires = [&](const std::string& text) {
-            return until_timeout(
-                text, known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
-                member.session_timeout);
-        };
-        if (has_expired && span.length() <= member.session_timeout * 5 / 4 + kOrdinaryWait) {
-            OutageCause cause = until_member_expires(
-                (absence ? absence->text : why_member_was_silent(member, span)) +
-                (absence && absence->is_in_order && known.is_static
-                     ? ". A static member (group.instance.id) does not leave its group, so the "
-                       "group waited for its"
-                     : ", and the group waited for that member's"));
-            // Suggest group.instance.id if the member came back early. As a static member, it would
-            // have got its partitions back immediately. This works only in a classic group.
-            const bool is_back = absence && !times.was_mostly_absent(owner, span);
-            if (is_back && known.is_classic && !known.is_static)
-                cause.setting = "group.instance.id";
-            return cause;
-        }
-        if (absence && absence->is_in_order && !known.is_static && span.length() <= kOrdinaryWait)
-            return {owner + " had left the group, and the rebalance had not finished yet"};
-        if (absence && known.is_static && span.length() <= member.session_timeout) {
-            return until_member_expires(absence->text +
-                                        ", and a static member keeps its partitions for up to");
-        }
-        if (absence) return {absence->text};
-        if (member.longest_processing * 2 < span.length()) {
-            return {"not all members had rejoined the group" + faults.during(span)};
-        }
-        return {
-            "a member joins the rebalance only after it has processed the records of its last "
-            "poll()",
-            "max.poll.records"};
+            why_member_is_awaited(group, owner, span, nullptr, *this), partition, kOrdinaryWait);
     }
 
     // --- Transactions.
@@ -464,24 +447,34 @@ private:
         const ProducerSetup* producer = setup_.producer(name);
         const auto* absence =
             times.was_mostly_absent(name, span) ? times.absence_of(name, span) : nullptr;
-        OutageCause cause{absence ? absence->text
-                                  : name + " did not end the transaction" + faults.during(span)};
+        OutageCause cause =
+            absence ? cause_by(*absence) : OutageCause{name + " did not end the transaction"};
+        const TimeSpan wait{end_requested_at(first), span.to};
+        const auto timeout =
+            producer ? times.transaction_timeout(producer->transactional_id, span) : std::nullopt;
         const bool is_committed = marker && marker->part == state::TransactionPart::kCommitMarker;
         if (is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
-            cause.text = fmt::format("{} had no coordinator that could end the transaction", name);
+            cause = {fmt::format("{} had no coordinator that could end the transaction", name)};
         } else if (is_mostly(Kind::kNoLeader, partition, span) ||
                    is_mostly(Kind::kBelowMinIsr, partition, span) ||
                    is_mostly(Kind::kStalledIsr, partition, span)) {
             return;
         } else if (!marker) {
-            cause.text = fmt::format("no marker ever ended the transaction of {}", name);
-        } else if (const TimeSpan wait{end_requested_at(first), span.to};
-                   !absence && wait.length() > kOrdinaryWait) {
-            cause.text =
-                fmt::format("{} had asked to end the transaction, but the marker was late{}", name,
-                            faults.during(wait));
+            cause = {fmt::format("no marker ever ended the transaction of {}", name)};
+        } else if (timeout) {
+            if (!absence && wait.from < times.of(*timeout))
+                cause.text = fmt::format("{} could not end the transaction", name);
+            cause =
+                until_timeout(cause + ", and the coordinator aborted the transaction only after",
+                              "transaction.timeout.ms", producer->transaction_timeout);
+            cause.events.push_back(*timeout);
+        } else if (!absence && wait.length() > kOrdinaryWait) {
+            cause.text = fmt::format(
+                "the marker was written {} ms after {} had started to end the transaction",
+                sim::whole_ms(wait.length()), name);
+            cause.setting = "transaction.timeout.ms";
         } else if (producer && !is_committed) {
-            cause = until_timeout(cause.text + ", and a transaction stays open for up to",
+            cause = until_timeout(cause + ", and a transaction stays open for up to",
                                   "transaction.timeout.ms", producer->transaction_timeout);
         }
         add(Kind::kOpenTransaction, name, span,
@@ -491,10 +484,22 @@ private:
 
     const RunConfig& setup_ = run.setup();
     const state::Ledger& ledger_ = run.ledger();
+    const sim::Duration session_timeout_ = enforced_session_timeout(setup_);
     std::vector<OutageTime> found_;
 };
 
 }  // namespace
+
+sim::Duration enforced_session_timeout(const RunConfig& setup) {
+    const bool has_zookeeper = setup.has_zookeeper();
+    std::set<std::string> values;
+    for (const NodeSetup& node : setup.nodes) {
+        if (has_zookeeper ? node.is_broker : node.is_voter)
+            values.insert(setup.value_of(KeyOwner::kBrokers, node.name, session_key(setup)));
+    }
+    const auto own = sim::parse_number<std::int64_t>(values.size() == 1 ? *values.begin() : "");
+    return own ? sim::Duration::milliseconds(*own) : setup.cluster.session_timeout;
+}
 
 std::vector<OutageTime> find_outage_times(const OutageEvidence& evidence) {
     return OutageSearch(evidence).search();

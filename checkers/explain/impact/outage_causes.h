@@ -46,4 +46,8 @@ std::vector<OutageTime> find_outage_times(const OutageEvidence& evidence);
 /// RunImpact::cluster_outages.
 std::vector<Outage> longest_outages(const std::vector<OutageTime>& times);
 
+/// Returns the session timeout of brokers. A value that all nodes that read it have in their own
+/// settings takes precedence over the value of the cluster.
+sim::Duration enforced_session_timeout(const RunConfig& setup);
+
 }  // namespace assize::checkers

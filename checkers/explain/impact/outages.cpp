@@ -218,6 +218,10 @@ void Outages::on_group(const Events& event) {
         group.generations += 1;
     } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
         groups_[std::string(added->group)].is_static = !added->instance.empty();
+    } else if (const auto* loaded = event.as<model::CoordinatorLoaded>();
+               loaded && loaded->groups > 0) {
+        coordinators_[std::string(loaded->partition)].push_back(
+            {event.at, event.id, std::string(run_.trace().name(event.emitter->process))});
     } else if (removed && removed->reason == model::MemberRemoval::kSessionExpired) {
         groups_[std::string(removed->group)].expirations.push_back(event.at);
     }

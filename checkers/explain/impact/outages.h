@@ -45,7 +45,7 @@ public:
                 model::BrokerFencingChanged, model::TopicDeleted, model::BatchAppended,
                 model::HighWatermarkMoved, model::ControllerActivated, model::ControllerResigned,
                 model::ZabStateChanged, model::GroupStateChanged, model::GroupMemberAdded,
-                model::GroupMemberRemoved>;
+                model::GroupMemberRemoved, model::CoordinatorLoaded>;
     using Brokers = std::vector<std::int32_t>;
 
     /// Records the periods in which a condition was true.
@@ -100,6 +100,13 @@ public:
         std::vector<sim::Instant> expirations = {};
     };
 
+    /// A broker's start as the coordinator of the groups in a partition of __consumer_offsets.
+    struct CoordinatorStart {
+        sim::Instant at;
+        sim::EventId event;
+        std::string broker;
+    };
+
     /// Requires: The arguments outlive this object and receive each event first.
     Outages(const RunState& run, const FaultTimes& faults) : run_(run), faults_(faults) {}
 
@@ -124,6 +131,9 @@ public:
     TimeSpan last_absence(std::string_view partition, sim::Instant at) const;
     Group group(const std::string& id) const {
         return groups_.contains(id) ? groups_.at(id) : Group();
+    }
+    const std::vector<CoordinatorStart>& coordinators_of(const std::string& partition) const {
+        return sim::value_or_empty(coordinators_, partition);
     }
     /// Returns the number of rebalances of each consumer group. RunImpact::rebalances describes how
     /// they are counted.
@@ -174,6 +184,7 @@ private:
     std::set<std::pair<std::string, std::int32_t>> unclean_;
     std::int64_t calm_elections_ = 0;
     bool is_unstable_ = false;
+    std::map<std::string, std::vector<CoordinatorStart>> coordinators_;
 };
 
 }  // namespace assize::checkers

@@ -18,10 +18,14 @@ void RunTimes::on_event(const Events& event) {
         buffered_.try_emplace(event.any().last_id(), event.id, send->buffered_ms);
     if (event.as<model::ProducerBatchRetried>() || event.as<model::ProducerFailed>() ||
         event.as<model::ClientRefused>() || event.as<model::LoginFailed>() ||
-        event.as<model::RequestTimedOut>() || event.as<model::BrokerRegistrationFailed>())
+        event.as<model::ClientWaited>() || event.as<model::BrokerRegistrationFailed>())
         return on_failure(event);
+    if (const auto* change = event.as<model::TransactionStateChanged>();
+        change && change->reason == model::kTransactionTimeoutReason)
+        transaction_timeouts_[std::string(change->transactional_id)].push_back(event.id);
     if (!ProcessEvents::lists(event.any().kind)) return;
     const std::string name(run_.trace().name(event.emitter->process));
+    if (const auto* started = event.as<sim::ProcessStarted>()) hosts_.emplace(started->host, name);
     std::vector<Absence>& absences = processes_[name].absences;
     if (!absences.empty()) absences.back().span.to = std::min(absences.back().span.to, event.at);
     const ProcessHistory::Process& state = run_.processes().find(name);
@@ -29,7 +33,8 @@ void RunTimes::on_event(const Events& event) {
     absences.push_back({{event.at, sim::Instant::never()},
                         state.paused ? name + " was paused"
                                      : fmt::format("{} was down ({})", name, state.why_down()),
-                        !state.paused && state.deaths.back().how == sim::Death::kReturned});
+                        !state.paused && state.deaths.back().how == sim::Death::kReturned,
+                        name});
 }
 
 void RunTimes::note_producer_id(const Events& event) {
@@ -68,8 +73,12 @@ void RunTimes::on_failure(const Events& event) {
     } else if (const auto* error = event.as<model::ProducerFailed>()) {
         if (error->fatal)
             fatal_errors_.insert_or_assign(name, FatalError{std::string(error->error), event.id});
-    } else if (const auto* timeout = event.as<model::RequestTimedOut>()) {
-        process.timeouts.emplace_back(event.at, timeout->peer);
+    } else if (const auto* wait = event.as<model::ClientWaited>()) {
+        process.waits.push_back({{event.at - wait->waited, event.at},
+                                 hosts_[wait->peer],
+                                 std::string(wait->api),
+                                 wait->timed_out,
+                                 event.id});
     } else if (!process.rejections.empty() &&
                event.at - process.rejections.back().span.to <= kBetweenRejectionsMost) {
         process.rejections.back().span.to = event.at + kBackoffAfterRejection;
@@ -163,16 +172,22 @@ const RunTimes::Absence* RunTimes::rejection_of(std::string_view client, std::st
     return nullptr;
 }
 
-std::optional<sim::Instant> RunTimes::last_timeout(std::string_view client, const std::string& node,
-                                                   TimeSpan span) const {
-    const auto found = processes_.find(client);
-    if (found == processes_.end()) return std::nullopt;
-    std::optional<sim::Instant> last;
-    const auto host = run_.processes().find(node).host;
-    for (const auto& [at, peer] : found->second.timeouts) {
-        if (peer == host && span.from < at && at <= span.to) last = at;
+std::span<const RunTimes::ServerWait> RunTimes::server_waits(const std::string& client,
+                                                             TimeSpan span) const {
+    const std::vector<ServerWait>& all = sim::value_or_empty(processes_, client).waits;
+    const auto after = [&](sim::Instant at) {
+        return std::ranges::upper_bound(all, at, {},
+                                        [](const ServerWait& each) { return each.span.to; });
+    };
+    return {after(std::min(span.from, span.to)), after(span.to)};
+}
+
+std::optional<sim::EventId> RunTimes::transaction_timeout(const std::string& id,
+                                                          TimeSpan span) const {
+    for (const sim::EventId each : sim::value_or_empty(transaction_timeouts_, id)) {
+        if (span.from <= of(each) && of(each) <= span.to) return each;
     }
-    return last;
+    return std::nullopt;
 }
 
 bool RunTimes::waited_for_old_session(std::string_view broker, TimeSpan span) const {

@@ -2,6 +2,7 @@
 
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -27,15 +28,25 @@ public:
         EventOf<model::SendInvoked, model::SendEnded, model::BatchAppended, model::RecordDelivered,
                 model::RecordProcessed, model::RecordTransformed, model::PartitionAssigned,
                 model::PartitionRevoked, model::TransactionEndBegan, model::TransactionEnded,
-                model::ClientRefused, model::LoginFailed, model::RequestTimedOut,
+                model::ClientRefused, model::LoginFailed, model::ClientWaited,
                 model::BrokerRegistrationFailed, model::ProducerBatchRetried, model::ProducerFailed,
-                model::ProducerIdObtained>>;
+                model::ProducerIdObtained, model::TransactionStateChanged>>;
 
     struct Absence {
         /// If the process is still absent, the span ends at the special value never().
         TimeSpan span;
         std::string text;  // "broker-1 was down (crashed)"
         bool is_in_order;  // True if the process exited normally.
+        std::string process = {};
+    };
+
+    /// A wait for a server that a simulated client has recorded (see model::ClientWaited).
+    struct ServerWait {
+        TimeSpan span;
+        std::string server;
+        std::string api;  // Empty if the client waited for a connection.
+        bool timed_out;
+        sim::EventId event;
     };
 
     /// Consecutive attempts of a producer that failed with the same error.
@@ -77,9 +88,11 @@ public:
     /// result gives the reason for the first rejection.
     const Absence* rejection_of(std::string_view client, std::string_view topic,
                                 TimeSpan span) const;
-    /// Returns the last time within `span` at which a request from `client` to `node` timed out.
-    std::optional<sim::Instant> last_timeout(std::string_view client, const std::string& node,
-                                             TimeSpan span) const;
+    /// Returns the waits of a client that ended within `span`, in the order of their ends.
+    std::span<const ServerWait> server_waits(const std::string& client, TimeSpan span) const;
+    /// Returns the first event within `span` with which a coordinator aborted a transaction of this
+    /// id because of transaction.timeout.ms.
+    std::optional<sim::EventId> transaction_timeout(const std::string& id, TimeSpan span) const;
     /// Returns true if the broker's old session prevented the broker from registering during
     /// `span`.
     bool waited_for_old_session(std::string_view broker, TimeSpan span) const;
@@ -96,8 +109,7 @@ private:
     struct Process {
         std::vector<Absence> absences = {};
         std::vector<Absence> rejections = {};
-        /// The time of each request timeout, with the host that did not respond.
-        std::vector<std::pair<sim::Instant, sim::HostId>> timeouts = {};
+        std::vector<ServerWait> waits = {};
         std::vector<sim::Instant> duplicate_registrations = {};
         std::vector<TimeSpan> without_id = {};
     };
@@ -115,6 +127,8 @@ private:
     std::map<std::pair<std::string, std::string>, std::vector<Retries>>
         retries_;  // By producer and partition.
     std::map<std::string, FatalError> fatal_errors_;
+    std::map<std::string, std::vector<sim::EventId>> transaction_timeouts_;
+    std::map<sim::HostId, std::string> hosts_;
     /// The first event and buffered_ms of each run of buffered sends, by the run's last event.
     std::map<sim::EventId, std::pair<sim::EventId, std::int64_t>> buffered_;
 };

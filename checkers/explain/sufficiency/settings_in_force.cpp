@@ -111,7 +111,8 @@ void SettingsInForce::finish(const Disturbances& disturbances, Findings& finding
             if (how.empty()) continue;
             PropertyVerdict told;
             told.summary = fmt::format("{} was changed at {}, but at {} {} {}", fact.key,
-                                       in_ms(change.span.from), in_ms(calm.from), node.name, how);
+                                       in_ms(change.span.from, evidence_.run),
+                                       in_ms(calm.from, evidence_.run), node.name, how);
             told.expected = fmt::format("{}={} on each reachable broker", fact.key,
                                         fact.value.value_or("its default"));
             told.observed = fmt::format("{} {}", node.name, how);

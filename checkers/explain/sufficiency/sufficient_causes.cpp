@@ -101,37 +101,12 @@ void SufficientCauses::check(const Wait& wait, const Allowance& allowance,
     told.summary = fmt::format("{} could not {} {} for {} ms, but {}", wait.client,
                                reads ? "read" : "write to", wait.partition,
                                sim::whole_ms(wait.length()), cause);
-    told.observed =
-        fmt::format("no progress from {} to {}", in_ms(wait.span.from), in_ms(wait.span.to));
+    told.observed = fmt::format("no progress from {} to {}", in_ms(wait.span.from, evidence_.run),
+                                in_ms(wait.span.to, evidence_.run));
     Scope scope{.partition = wait.partition, .client = wait.of->processes.front()};
     scope.group = reads ? wait.of->subject : "";
     findings.violations.push_back({reads ? Anomaly::kConsumerBehind : Anomaly::kLateSend,
                                    std::move(scope), ended, describe_as(std::move(told))});
-}
-
-void SufficientCauses::explain(RunImpact& impact) const {
-    const RunConfig& setup = evidence_.run.setup();
-    if (setup.has_real_clients) return;  // Their timeouts are not known.
-    for (auto* outage : {&impact.longest_write_outage, &impact.longest_read_outage}) {
-        if (!*outage || (*outage)->reason != WaitReason::kUnknown) continue;
-        ClientOutage& wait = **outage;
-        std::vector processes{wait.client};
-        for (const ConsumerSetup& each : setup.consumers) {
-            if (each.membership && "group " + each.membership->group == wait.client)
-                processes.push_back(each.name);
-        }
-        const bool reads = outage == &impact.longest_read_outage;
-        const Allowance allowance(disturbances_, setup,
-                                  reads ? Allowance::Role::kReader : Allowance::Role::kWriter,
-                                  processes);
-        const Allowance::Period* period = allowance.period_before(wait.span.to);
-        // After a silence, so many timeouts may have expired that naming one would be a guess.
-        if (!period || period->span.to < wait.span.to || (period->steps & Disturbance::kSilence))
-            continue;
-        const sim::Duration rest = wait.span.to - std::max(period->span.from, wait.span.from);
-        wait.cause += fmt::format("; the recovery took {} ms, which timeouts such as {} allow",
-                                  sim::whole_ms(rest), allowance.timeout_for(period->steps, rest));
-    }
 }
 
 }  // namespace assize::checkers

@@ -113,9 +113,6 @@ public:
     /// Requires: The ledger is final.
     void finish(const ClientErrors& errors, const TimeAccount& account,
                 std::vector<Findings>& all) const;
-    /// Names the timeout that accounts for the length of an outage, if the state of
-    /// the cluster does not explain the outage.
-    void explain(RunImpact& impact) const;
 
 private:
     void check(const Wait& wait, const Allowance& allowance, Findings& findings) const;

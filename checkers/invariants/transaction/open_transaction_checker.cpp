@@ -86,16 +86,16 @@ void OpenTransactionChecker::on(const BatchAppended& fact, const ReplicaLocation
     if (is_of_replaced_leader(fact, replica_ref.partition)) return;
     const auto wrong = coordinators_.why_not_open(*fact.producer_id, replica_ref.partition.label);
     if (!wrong) return;
-    violations_.add(
-        Invariant::kOpenTransactionIsKnown,
-        {.text = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
-         .partition = replica_ref.partition.label,
-         .producer_id = *fact.producer_id},
-        fmt::format("a transaction of producer id {} (epoch {}) "
-                    "that includes the partition",
-                    *fact.producer_id, epoch),
-        *wrong, {},
-        {{coordinators_.last_change(*fact.producer_id), std::string(kBatchIsLateFromHere)}});
+    violations_.add(Invariant::kOpenTransactionIsKnown,
+                    {.text = fmt::format("{}@{}", replica_ref.partition.label, fact.base),
+                     .partition = replica_ref.partition.label,
+                     .producer_id = *fact.producer_id},
+                    fmt::format("a transaction of producer id {} (epoch {}) "
+                                "that includes the partition",
+                                *fact.producer_id, epoch),
+                    *wrong, {},
+                    {{coordinators_.last_change(*fact.producer_id),
+                      std::string(kBatchIsLateFromHere), StepKind::kBatchIsLateFromHere}});
 }
 
 void OpenTransactionChecker::on(const TxnMarkerAppended& fact, const ReplicaLocation& replica_ref) {

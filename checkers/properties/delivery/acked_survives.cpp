@@ -394,13 +394,13 @@ void AckedSurvives::explain(const Lost& lost, const RunState& run, PropertyVerdi
                                       ? "at one offset, but is at another"
                                       : "and then lost");
     verdict.expected = fmt::format("{}@{} = {}, readable from {} on ({})", where, acked.offset,
-                                   value, in_ms(acked.at), setting);
+                                   value, in_ms(acked.at, run), setting);
     verdict.subjects = {
         {"records", where, acked.offset, acked.offset + 1},
         {"send", std::string(trace_.name(acked.producer)), acked.send, acked.send + 1}};
     if (!lost.read) {
         verdict.observed = "a broker without it became the leader, before its offset was deleted";
-        verdict.witness = {{acked.event, std::string(kThePromise)},
+        verdict.witness = {{acked.event, std::string(kThePromise), StepKind::kPromise},
                            {lost.election, "violated here"}};
         keep_few(verdict.witness);
         return;

@@ -64,14 +64,16 @@ std::string_view how_it_ended(const ReadSpan* read_span) {
     return "was replaced";
 }
 
-/// Returns the label for the witness step at which a consumer stopped reading the partition.
-std::string_view role_of_end(CauseKind kind) {
+/// Returns the witness step at which a consumer stopped reading the partition.
+WitnessStep step_of_end(sim::EventId event, CauseKind kind) {
     switch (kind) {
         case CauseKind::kCrashBeforeCommit:
-        case CauseKind::kMovedBeforeCommit: return "before it committed";
-        case CauseKind::kCommitBeforeProcessing: return "before it processed the record";
-        case CauseKind::kZombie: return "it learns that the partition is not its own";
-        default: return "the end of its reading";
+        case CauseKind::kMovedBeforeCommit:
+            return {event, "before it committed", StepKind::kEndedBeforeCommit};
+        case CauseKind::kCommitBeforeProcessing:
+            return {event, "before it processed the record", StepKind::kEndedBeforeProcessing};
+        case CauseKind::kZombie: return {event, "it learns that the partition is not its own"};
+        default: return {event, "the end of its reading"};
     }
 }
 
@@ -103,7 +105,7 @@ std::string repeat_in_words(const Incident& incident, const Ledger& ledger, cons
                                    : ledger.word(incident.request->error));
         case CauseKind::kCommitUnanswered:
             return fmt::format(
-                "{} had processed {}, and its commit of offset {} had no response before {}",
+                "{} had processed {}, and its commit of offset {} had not succeeded before {}",
                 words.one, words.records, words.commit, next);
         case CauseKind::kZombie:
             return fmt::format("{} processed {} after {} had taken over {}", words.one,
@@ -198,9 +200,10 @@ std::vector<WitnessStep> witness_of(const Incident& incident) {
                                                  : "no answer in time");
     }
     if (incident.written) add(incident.written->removed, "the committed offset is gone");
-    if (incident.one) add(incident.one->over, role_of_end(incident.kind));
+    if (incident.one) steps.push_back(step_of_end(incident.one->over, incident.kind));
     if (incident.other) add(incident.began, repeated ? "begins before it" : "begins past it");
     add(incident.again, repeated ? "again" : "the consumer moves on");
+    if (repeated) steps.back().kind = StepKind::kProcessedAgain;
     keep_few(steps);
     return steps;
 }

@@ -60,8 +60,8 @@ void ClusterRecovers::tell(PropertyVerdict& verdict, const Scope& scope) const {
         healing.has_failed() ? healing.lacks : scope.partition + " has no leader";
     verdict.summary = "the cluster did not recover: " + lacks;
     verdict.expected = fmt::format("a recovery of the cluster after {}, when healing began",
-                                   in_ms(healing.began_at));
-    verdict.observed = fmt::format("no recovery until {}", in_ms(healing.ended_at));
+                                   in_ms(healing.began_at, run_));
+    verdict.observed = fmt::format("no recovery until {}", in_ms(healing.ended_at, run_));
     verdict.witness = {{*healing.ended, "violated here"},
                        {last_fault_, "the last fault"},
                        {*healing.began, "the healing begins"}};
@@ -94,7 +94,7 @@ Violation ClusterRecovers::violation_of(const ControlChecker::Disagreement& disa
     const auto describe = [this, disagreement](PropertyVerdict& verdict) {
         tell(verdict, disagreement.scope);
         verdict.summary = "the cluster did not recover: " + disagreement.text;
-        verdict.observed = fmt::format("at {}: {}", in_ms(run_.now()), disagreement.text);
+        verdict.observed = fmt::format("at {}: {}", in_ms(run_.now(), run_), disagreement.text);
     };
     return {Anomaly::kNoRecovery, disagreement.scope, run_.last_event(), describe};
 }

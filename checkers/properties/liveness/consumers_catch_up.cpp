@@ -266,7 +266,8 @@ void ConsumersCatchUp::explain(const GroupDelivery::Part& part, const RunState& 
     const auto read = final_reads_.find(part.partition);
     const bool is_read = read != final_reads_.end() && read->second.ended_at;
     verdict.witness = {{part.owned_since, part.owner + " gets the partition"},
-                       {is_read ? *read->second.ended_at : none, "the final read finds more"},
+                       {is_read ? *read->second.ended_at : none, "the final read finds more",
+                        StepKind::kMoreInLog},
                        {run.healing().consumers_awaited.value_or(none), "violated here"}};
     keep_few(verdict.witness);
     verdict.subjects = {{"records", part.partition, from, from + part.skips.behind}};
@@ -286,7 +287,7 @@ void ConsumersCatchUp::explain(const Key& key, const RunState& run,
                            : "it got nothing";
     verdict.witness = {
         {position.assigned_at, "the partition is assigned"},
-        {position.delivered_at, "the last record it got"},
+        {position.delivered_at, "the last record it got", StepKind::kLastDelivery},
         {run.healing().consumers_awaited.value_or(sim::EventId(0)), "violated here"}};
     verdict.subjects = {{"records", partition, next, read.last.value_or(-1) + 1}};
     if (const auto beyond = beyond_end(key, position, run)) {
@@ -295,7 +296,8 @@ void ConsumersCatchUp::explain(const Key& key, const RunState& run,
     } else {
         if (position.was_moved_back)
             verdict.observed = fmt::format("it got nothing after it went back to {}", next);
-        verdict.witness.push_back({*read.ended_at, "the final read finds more"});
+        verdict.witness.push_back(
+            {*read.ended_at, "the final read finds more", StepKind::kMoreInLog});
     }
     keep_few(verdict.witness);
 }

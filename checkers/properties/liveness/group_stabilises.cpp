@@ -181,7 +181,7 @@ void GroupStabilises::explain(const std::string& id, const Group& group,
     }
     const sim::EventId none{0};
     verdict.witness = {{healed_at_.value_or(none), "the faults are over"},
-                       {state.changed_at, "its last change of state"},
+                       {state.changed_at, "its last change of state", StepKind::kLastState},
                        {waited_until_.value_or(none), "violated here"}};
     keep_few(verdict.witness);
     verdict.subjects = {{"group", id, 0, INT32_MAX}};

@@ -256,11 +256,11 @@ Findings SendsEnd::finish(const RunState& run) {
     for (const Late& late : late_) findings.violations.push_back(violation_of(late));
     add_stuck_starts(run, findings);
     if (!first_not_due) return findings;
-    const auto describe = [this, first_not_due](PropertyVerdict& verdict) {
+    const auto describe = [this, first_not_due, &run](PropertyVerdict& verdict) {
         verdict.summary =
             fmt::format("the run ended while the send of {} was in flight", first_not_due->value);
         verdict.expected = "an end of it in time";
-        verdict.observed = fmt::format("none by {}", in_ms(clock_.now()));
+        verdict.observed = fmt::format("none by {}", in_ms(clock_.now(), run));
         verdict.witness = {{first_not_due->invoked_at, "the send"}};
     };
     findings.doubts.push_back({Anomaly::kLateSend, {}, state::kNoEvent, describe, not_due});

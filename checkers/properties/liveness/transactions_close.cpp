@@ -189,8 +189,10 @@ void TransactionsClose::tell(PropertyVerdict& verdict, const Hanging& hanging) c
     if (known) {
         const bool is_late_batch = !is_overdue_only && known->changed_at < hanging.written;
         verdict.witness.push_back(
-            {known->changed_at, std::string(is_late_batch ? kBatchIsLateFromHere
-                                                          : "the last state at its coordinator")});
+            {known->changed_at,
+             std::string(is_late_batch ? kBatchIsLateFromHere
+                                       : "the last state at its coordinator"),
+             is_late_batch ? StepKind::kBatchIsLateFromHere : StepKind::kLastState});
         verdict.subjects.push_back({"transaction", known->id, known->epoch, known->epoch + 1});
     }
     keep_few(verdict.witness);

@@ -165,7 +165,8 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const Conflict& found)
           std::tuple(found.other, found.other_said, found.other_by)}) {
         builder.invoked(send);
         builder.written(send, location_of(ledger, send, found.partition, found.offset));
-        builder.step(said, fmt::format("{} observes {} = {}", by, location, builder.name(send)));
+        builder.step(said, fmt::format("{} observes {} = {}", by, location, builder.name(send)),
+                     StepKind::kOffsetObserved);
         builder.about(send);
     }
     builder.about(found.partition, found.offset);

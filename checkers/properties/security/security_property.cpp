@@ -18,13 +18,16 @@ constexpr sim::Duration kTimeToReachNodes = sim::Duration::seconds(1);
 /// happened.
 Violation security_violation(Anomaly anomaly, std::string node, std::string summary,
                              std::string expected, std::vector<WitnessStep> witness,
-                             sim::Instant time) {
+                             const RunState& run) {
     const sim::EventId at = witness.back().event;
     keep_few(witness);
-    return {anomaly, {.node = std::move(node)}, at, [=](PropertyVerdict& verdict) {
+    return {anomaly,
+            {.node = std::move(node)},
+            at,
+            [=, &run, time = run.now()](PropertyVerdict& verdict) {
                 verdict.summary = printable(summary);
                 verdict.expected = printable(expected);
-                verdict.observed = fmt::format("at {}: {}", in_ms(time), verdict.summary);
+                verdict.observed = fmt::format("at {}: {}", in_ms(time, run), verdict.summary);
                 verdict.witness = witness;
             }};
 }
@@ -35,7 +38,7 @@ void SecurityProperty::add(Anomaly anomaly, std::string node, std::string summar
                            std::string expected, std::vector<WitnessStep> witness) {
     findings_.violations.push_back(security_violation(anomaly, std::move(node), std::move(summary),
                                                       std::move(expected), std::move(witness),
-                                                      run_.now()));
+                                                      run_));
 }
 
 void SecurityProperty::report(const sim::Event& event, const std::string& what,
@@ -67,8 +70,9 @@ void SecurityProperty::report_stale(const sim::Event& event, const std::string& 
                         tenths % 10),
             fmt::format("a refusal, once it has the record at offset {} of the metadata log",
                         revocation.offset),
-            {{revocation.decided_at, "the revocation"}, {event.id, "it has not arrived"}},
-            event.at);
+            {{revocation.decided_at, "the revocation"},
+             {event.id, "it has not arrived", StepKind::kChangeNotArrived}},
+            run_);
     }
     stale_->cases = cases;
 }

@@ -177,14 +177,18 @@ private:
         if (ledger_.sees_nodes() || where->final_read == kNoEvent) {
             builder_.written(send, *where);
         } else {
-            builder_.step(where->final_read, fmt::format("{} is in the log, {}", name, fate));
+            builder_.step(where->final_read, fmt::format("{} is in the log, {}", name, fate),
+                          fate == "committed" ? StepKind::kReadAsCommitted : StepKind::kOther);
         }
         builder_.about(where->partition, where->offset);
         if (where->written == kNoNumber) return;
         const WrittenBatch& batch = ledger_.logs().written()[where->written];
         if (batch.closed_by == kNoNumber) return;
         const sim::EventId marker = ledger_.logs().written()[batch.closed_by].written;
-        builder_.step(marker, fmt::format("the marker there: {}", fate));
+        const bool commits =
+            ledger_.logs().written()[batch.closed_by].part == state::TransactionPart::kCommitMarker;
+        builder_.step(marker, fmt::format("the marker there: {}", fate),
+                      commits ? StepKind::kCommitMarker : StepKind::kAbortMarker);
     }
 
     void describe_loss(SendRef send) {

@@ -225,7 +225,7 @@ void tell(PropertyVerdict& verdict, const Ledger& ledger, const DirtyRead& found
         verdict.summary = fmt::format("{} read record {} of {}, which is aborted", reader, record,
                                       builder.partition(read_span.partition));
         verdict.expected = fmt::format("no record of {}", name);
-        builder.step(opened.ended, "its transaction is aborted there");
+        builder.step(opened.ended, "its transaction is aborted there", StepKind::kAbortMarker);
     } else {
         const auto first = ledger.record_index().offsets(read_span.partition).find(opened.first);
         const std::string name =

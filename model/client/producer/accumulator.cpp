@@ -3,6 +3,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "model/facts/client.h"
+#include "sim/process.h"
+#include "sim/trace.h"
+
 namespace assize::model::client {
 namespace {
 
@@ -42,6 +46,8 @@ sim::Result<RecordAccumulator::Appended, SendError> RecordAccumulator::append(
     const std::size_t limit =
         std::max(static_cast<std::size_t>(config_.batch_size), lone_batch_bound(record));
     if (!memory_.acquire(fiber, limit, deadline)) {
+        fiber.incarnation().emit(ProducerTimedOut{Awaited::kBufferMemory},
+                                 {.changed = sim::Changed::kNo});
         return sim::Failure(SendError{wire::ErrorCode::kRequestTimedOut, Fate::kNotWritten});
     }
     // Another fiber may have started a batch while this one waited for memory.

@@ -83,6 +83,7 @@ void Completion::on_sent_without_acks(sim::Fiber& fiber, Batches batches) {
 }
 
 void Completion::on_expired(sim::Fiber& fiber, ProducerBatch& batch) {
+    fiber.incarnation().emit(ProducerTimedOut{Awaited::kDelivery}, {.changed = sim::Changed::kNo});
     const SendError verdict = batch.expiry_verdict();
     if (transactions_) transactions_->on_batch_failed(batch, verdict.code, Failure::kUnknown);
     if (transactions_ && batch.in_retry()) transactions_->sequences().on_expired(batch);

@@ -4,10 +4,12 @@
 #include <variant>
 
 #include "model/client/versions.h"
+#include "model/facts/client.h"
 #include "model/facts/transaction_client.h"
 #include "model/wire/messages/api_versions.h"
 #include "sim/process.h"
 #include "sim/simulation.h"
+#include "sim/trace.h"
 
 namespace assize::model::client {
 namespace {
@@ -50,6 +52,8 @@ TransactionResult TransactionSender::await(sim::Fiber& fiber, const TransactionC
     const bool ended =
         call_ended_.wait_until(fiber, deadline, [&] { return call->result.has_value(); });
     if (!ended) {
+        fiber.incarnation().emit(ProducerTimedOut{Awaited::kTransaction},
+                                 {.changed = sim::Changed::kNo});
         return sim::Failure(
             TransactionError{wire::ErrorCode::kRequestTimedOut, TransactionError::Kind::kUnknown});
     }

@@ -11,6 +11,7 @@
 #include "scenarios/batch/results/hunt_result.h"
 #include "scenarios/batch/shrink/removal.h"
 #include "scenarios/batch/workers/run_plans.h"
+#include "scenarios/experiments/minimise.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/stopwatch.h"
 #include "sim/running_hash.h"
@@ -25,8 +26,7 @@ namespace {
 /// not failing.
 class VariationRunner {
 public:
-    /// `kind` is the signature of the failure, or the name of a guarantee. With a guarantee, any
-    /// violation of that guarantee counts as the same failure.
+    /// `kind` is the signature of the failure.
     /// Requires: `options` must outlive this object.
     VariationRunner(std::string kind, const ShrinkOptions& options);
 
@@ -89,9 +89,8 @@ std::optional<VariationRunner::Hit> find_failure(const Outcome& outcome, const s
         if (!options.keeps(outcome)) return std::nullopt;
         return VariationRunner::Hit{0, {}, outcome.stats.events, outcome.idle_faults};
     }
-    const auto found = std::ranges::find_if(outcome.failures, [&](const Failure& failure) {
-        return failure.signature == kind || failure.property == kind;
-    });
+    const auto found = std::ranges::find_if(
+        outcome.failures, [&](const Failure& failure) { return failure.signature == kind; });
     if (found == outcome.failures.end()) return std::nullopt;
     return VariationRunner::Hit{0, *found, outcome.stats.events, outcome.idle_faults};
 }
@@ -239,28 +238,12 @@ void bisect(const Plan& plan, std::vector<BoundSearch>& searches, VariationRunne
     }
 }
 
-std::vector<std::size_t> indispensable_faults(const Plan& plan, VariationRunner& runner) {
-    const Parts& faults = all_parts().front();
-    std::vector<Plan> plans;
-    for (std::size_t i = 0; i < plan.faults.size(); ++i) {
-        plans.push_back(without(plan, faults, i, i + 1));
-    }
-    const std::vector<bool> fail = runner.which_fail(plans);
-    std::vector<std::size_t> needed;
-    for (std::size_t i = 0; i < fail.size(); ++i) {
-        if (!fail[i]) needed.push_back(i);
-    }
-    return needed;
-}
-
-/// Returns the faults that the failure needs. The range of start times of each fault is found by
-/// bisection.
-/// Requires: The plan fails.
-std::vector<NeededFault> needed_faults(const Plan& plan, VariationRunner& runner) {
+/// Finds the range of start times of each fault by bisection.
+/// Requires: The plan fails, and needs all its faults for that.
+std::vector<NeededFault> start_times(const Plan& plan, VariationRunner& runner) {
     std::vector<NeededFault> needed;
-    if (runner.is_over()) return needed;
     std::vector<BoundSearch> searches;
-    for (const std::size_t i : indispensable_faults(plan, runner)) {
+    for (std::size_t i = 0; i < plan.faults.size(); ++i) {
         const auto* begins = std::get_if<AtTime>(&plan.faults[i].begins);
         const Duration at = begins ? begins->at : Duration::zero();
         needed.push_back({.fault = i, .earliest = at, .latest = at});
@@ -296,6 +279,8 @@ public:
 private:
     bool fails_at_all();
     void try_all_candidates();
+    /// Returns false if the time ended before each remaining fault was shown to be needed.
+    bool remove_unneeded_faults();
     void take(const VariationRunner::Hit& hit);
 
     const ShrinkOptions& options_;
@@ -312,7 +297,7 @@ Shrunk Shrinker::go() {
         try_all_candidates();
     } while (shrunk_.plan != before && !runner_.is_over());
     runner_.allow_percent_of_time(100);
-    shrunk_.needed = needed_faults(shrunk_.plan, runner_);
+    if (remove_unneeded_faults()) shrunk_.needed = start_times(shrunk_.plan, runner_);
     shrunk_.tries = runner_.count();
     return std::move(shrunk_);
 }
@@ -335,6 +320,29 @@ void Shrinker::take(const VariationRunner::Hit& hit) {
     for (const std::int64_t fault : hit.idle_faults) {
         shrunk_.plan.faults[static_cast<std::size_t>(fault)].optional = true;
     }
+}
+
+bool Shrinker::remove_unneeded_faults() {
+    const Plan whole = shrunk_.plan;
+    const auto plan_with = [&](const FaultSet& faults) {
+        Plan plan = whole;
+        for (std::size_t i = whole.faults.size(); i-- > 0;) {
+            if (!sim::contains(faults, i)) all_parts().front().remove(plan, i, i + 1);
+        }
+        drop_dangling(plan);
+        return plan;
+    };
+    const auto try_faults = [&](const std::vector<FaultSet>& sets) {
+        std::vector<Plan> plans = sim::collect<Plan>(sets, plan_with);
+        const auto hit = runner_.first_failing(plans);
+        if (!hit) return std::vector(runner_.is_over() ? 0 : sets.size(), Shows::kNo);
+        shrunk_.plan = std::move(plans[hit->index]);
+        take(*hit);
+        std::vector results(hit->index, Shows::kNo);
+        results.push_back(Shows::kYes);
+        return results;
+    };
+    return minimise_faults(faults_by_time(whole), try_faults).is_minimal;
 }
 
 void Shrinker::try_all_candidates() {
@@ -364,12 +372,6 @@ void Shrinker::try_all_candidates() {
 
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options) {
     return Shrinker(plan, failure, options).go();
-}
-
-std::vector<NeededFault> faults_needed_to_violate(const Plan& plan, const std::string& property,
-                                                  const ShrinkOptions& options) {
-    VariationRunner runner(property, options);
-    return needed_faults(plan, runner);
 }
 
 }  // namespace assize::scenarios

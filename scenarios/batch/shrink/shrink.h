@@ -56,10 +56,4 @@ struct ShrinkOptions {
 /// `failure`.
 Shrunk shrink(const Plan& plan, const Failure& failure, const ShrinkOptions& options);
 
-/// Returns the faults that the plan needs to violate the guarantee `property`, each with the range
-/// of its possible start times.
-/// Requires: The plan violates the guarantee.
-std::vector<NeededFault> faults_needed_to_violate(const Plan& plan, const std::string& property,
-                                                  const ShrinkOptions& options);
-
 }  // namespace assize::scenarios

@@ -9,6 +9,7 @@
 
 #include "scenarios/batch/shrink/ordinary.h"
 #include "scenarios/batch/shrink/removal.h"
+#include "scenarios/experiments/minimise.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/real/refusals.h"
 #include "scenarios/run/run.h"
@@ -107,11 +108,9 @@ std::optional<Control> control_for(const Plan& plan, const Anomaly& anomaly) {
     return second_best;
 }
 
-/// Returns true if no rehearsal shows the anomaly. Returns std::nullopt if the plan is invalid, or
-/// if a rehearsal without a verdict leaves the question open.
-std::optional<bool> prevents(Plan plan, const Anomaly& anomaly) {
-    for (FaultPlan& fault : plan.faults) fault.optional = true;
-    if (!read_plan(to_toml(plan), "")) return std::nullopt;
+/// Returns true if no rehearsal shows the anomaly. Returns std::nullopt if a
+/// rehearsal without a verdict leaves the question open.
+std::optional<bool> never_shows(const Plan& plan, const Anomaly& anomaly) {
     bool is_decided = true;
     for (int number = 0; number < kRehearsals; ++number) {
         const RunResult result = rehearse(plan, number);
@@ -123,18 +122,36 @@ std::optional<bool> prevents(Plan plan, const Anomaly& anomaly) {
     return is_decided ? std::optional(true) : std::nullopt;
 }
 
+MinimisedFaults faults_behind(const Anomaly& anomaly, const Plan& plan,
+                              const std::function<bool()>& interrupted) {
+    return minimise_faults(faults_by_time(plan), [&](const std::vector<FaultSet>& sets) {
+        std::vector<Shows> results;
+        for (const FaultSet& each : sets) {
+            if (interrupted() || sim::contains(results, Shows::kYes)) break;
+            const auto is_gone = never_shows(with_only(plan, each), anomaly);
+            results.push_back(!is_gone ? Shows::kUnknown : *is_gone ? Shows::kNo : Shows::kYes);
+        }
+        return results;
+    });
+}
+
 }  // namespace
 
 std::vector<Condition> conditions_of(const Plan& plan, const Anomaly& anomaly,
                                      const std::function<bool()>& interrupted) {
     using enum Condition::Kind;
     std::vector<Condition> conditions;
-    const auto add = [&](Condition condition, const Plan& changed) {
-        if (!interrupted()) condition.is_required = prevents(changed, anomaly);
+    const auto add = [&](Condition condition, Plan changed) {
+        for (FaultPlan& fault : changed.faults) fault.optional = true;
+        if (!interrupted() && read_plan(to_toml(changed), ""))
+            condition.is_required = never_shows(changed, anomaly);
         conditions.push_back(std::move(condition));
     };
+    const MinimisedFaults needed = faults_behind(anomaly, plan, interrupted);
     for (std::size_t i = 0; i < plan.faults.size(); ++i) {
-        add({.kind = kFault, .fault = i}, control_without(plan, i).plan);
+        conditions.push_back({.kind = kFault, .fault = i});
+        if (const bool stays = sim::contains(needed.faults, i); !stays || needed.is_minimal)
+            conditions.back().is_required = stays;
         const auto milder = milder_form_of(plan.faults[i].action, plan);
         if (!milder || conditions.back().is_required == false) continue;
         Plan changed = plan;

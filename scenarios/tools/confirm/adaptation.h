@@ -76,11 +76,10 @@ struct Condition {
     std::optional<bool> is_required = std::nullopt;
 };
 
-/// Rehearses the plan without each fault, with each fault in a milder form, with each setting at
-/// its default, and with three replicas. Only one thing is changed at a time. That takes up to
-/// kRehearsals runs for each condition. The remaining conditions stay unknown once `interrupted`
-/// returns true.
-/// Requires: no other simulation exists in this thread.
+/// Minimises the faults. Then rehearses the plan with each fault in a milder form, with each
+/// setting at its default, and with three replicas. Only one thing is changed at a time. That takes
+/// up to kRehearsals runs for each condition. The remaining conditions stay unknown once
+/// `interrupted` returns true. Requires: no other simulation exists in this thread.
 std::vector<Condition> conditions_of(const Plan& plan, const Anomaly& anomaly,
                                      const std::function<bool()>& interrupted);
 

@@ -94,7 +94,7 @@ void AttemptReport::find_steps() {
         steps_.push_back({each.began, sentence, each.number});
     }
     for (const auto& [event, role] : events_.witness) {
-        reports::EventSentence sentence = event_sentence(events_, event, role);
+        reports::EventSentence sentence = event_sentence(events_, event, &role);
         if (events_.log.kind_of(event).ends_with("_awaited")) {
             sentence.text =
                 fmt::format("The run ends, and {}: {}.", events_.headline.about->summary,
@@ -305,7 +305,7 @@ void add_bug_report(reports::Document& page, const Confirmation& all,
         page.heading("The cause in the model");
         page.paragraph(reports::as_sentence(violation->caveat->summary));
         page.paragraph(fmt::format("References: {}.", violation->caveat->reference));
-        page.paragraph(fmt::format("Workaround: {}.", violation->caveat->workaround));
+        page.paragraph(fmt::format("Workaround: {}.", violation->caveat->workaround_in_words()));
     }
     const KafkaRun* example = all.example();
     if (!example) return;

@@ -8,7 +8,6 @@
 #include <span>
 
 #include "scenarios/batch/differences.h"
-#include "scenarios/tools/inspect/examined_run.h"
 
 namespace assize::scenarios::confirm {
 
@@ -34,7 +33,7 @@ std::string_view client_error_in(const reports::EventLog& log, std::size_t index
 /// Returns the sequences of a run, keyed by titles such as "leaders of orders-0" and "errors of
 /// producer-1".
 std::map<std::string, ValueSequence> sequences_in(const reports::EventLog& log) {
-    const sim::Instant start = start_of_faults(log).value_or(sim::Instant::origin());
+    const sim::Instant start = log.time_zero();
     std::map<std::string, ValueSequence> sequences;
     for (std::size_t i = 0; i < log.size(); ++i) {
         const auto add = [&](ValueSequence& sequence, std::string value) {

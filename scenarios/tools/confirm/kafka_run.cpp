@@ -28,25 +28,14 @@ std::vector<std::string> errors_of_child(const std::filesystem::path& out) {
     return errors;
 }
 
-/// Returns one sentence for each fault that had no effect in the real run. If such a fault is
-/// required, it is listed in `errors` (see FaultDriver::errors()). If it is optional, it is listed
-/// in the run's notes (see FaultDriver::idle()). An optional fault is not reported if it also had
-/// no effect in the simulated run `model`.
-std::vector<std::string> idle_faults_of(const std::vector<std::string>& errors, const SavedRun& run,
-                                        const SavedRun* model) {
+/// Returns one sentence for each fault that had no effect in the real run. An optional fault is not
+/// reported if it also had no effect in the simulated run `model`.
+std::vector<std::string> idle_faults_of(const SavedRun& run, const SavedRun* model) {
     std::vector<std::string> idle;
-    for (const std::string& error : errors) {
-        const std::size_t end = error.find(") never fired: ");
-        if (end != std::string::npos) idle.push_back(error.substr(error.rfind("fault ", end)));
-    }
-    for (const std::string& note : run.summary.notes) {
-        const std::size_t end =
-            std::min(note.find(", struck nothing: "), note.find(", never began: "));
-        const auto is_same = [&](const std::string& other) {
-            return other.starts_with(note.substr(0, end));
-        };
-        if (end == std::string::npos) continue;
-        if (!model || std::ranges::none_of(model->summary.notes, is_same)) idle.push_back(note);
+    for (const reports::IdleFault& each : run.summary.idle_faults) {
+        if (!each.is_optional || !model ||
+            !sim::find_by(model->summary.idle_faults, each.fault, &reports::IdleFault::fault))
+            idle.push_back(each.what);
     }
     return idle;
 }
@@ -113,7 +102,7 @@ KafkaRun judge_kafka_run(const std::filesystem::path& out, std::uint64_t seed, i
         return real_run;
     }
     real_run.folder = real_run.name + "/" + folder.filename().string();
-    real_run.hints = idle_faults_of(errors, *run, model);
+    real_run.hints = idle_faults_of(*run, model);
     const checkers::Verdict& verdict = run->summary.verdict;
     const auto is_undecided = [&](const Symptom& symptom) {
         const checkers::PropertyVerdict* found = verdict.find(symptom.property);

@@ -222,7 +222,7 @@ private:
             if (kind.run_folder.empty())
                 document_.paragraph(
                     "This advice is for the example. Shrinking may have changed its settings.");
-            for (const std::string& each : kind.story->advice) document_.paragraph(each);
+            reports::add_advice(document_, kind.story->advice);
         }
 
         document_.heading(
@@ -300,7 +300,8 @@ private:
             document_.paragraph(fmt::format(
                 "With only {} faults, {} of {} lost records.{}", kind, alone.runs_with_loss,
                 runs(alone.runs),
-                advice.empty() ? "" : fmt::format(" Set {}.", fmt::join(advice, ", or "))));
+                advice.empty() ? ""
+                               : fmt::format(" Try {} (not tested).", fmt::join(advice, ", or "))));
         }
         if (!harmless.empty()) {
             document_.paragraph(

@@ -244,7 +244,7 @@ Json caveats_json() {
                        {"summary", each->summary},
                        {"reference", each->reference},
                        {"versions", each->versions},
-                       {"workaround", each->workaround},
+                       {"workaround", each->workaround_in_words()},
                        {"scenario", each->scenario}});
         if (each->cause_in) all.back()["cause_in"] = to_string(*each->cause_in);
         if (!each->client_does.empty()) all.back()["client_does"] = each->client_does;

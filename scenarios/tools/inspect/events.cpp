@@ -117,7 +117,8 @@ public:
 private:
     void print_head() const {
         const reports::EventLog::Event& event = log_[index_];
-        fmt::print("Event #{} at {} ms", event.id.value(), reports::milliseconds(event.at));
+        fmt::print("Event #{} at {} ms", event.id.value(),
+                   reports::milliseconds(event.at, run_.log.time_zero()));
         if (event.process) {
             fmt::print(" in {} (start {} of this process)", log_.text(*event.process),
                        event.incarnation);
@@ -228,7 +229,9 @@ Json value_json(const reports::EventLog& log, const Value& value) {
 }
 
 // Parses "2943.190" (milliseconds, as in reports), "2.9s" or "300us".
-std::optional<sim::Instant> moment_in(std::string_view text) {
+std::optional<sim::Instant> moment_in(std::string_view text, sim::Instant zero) {
+    const bool is_negative = text.starts_with('-');
+    text.remove_prefix(is_negative ? 1 : 0);
     struct Unit {
         std::string_view name;
         std::int64_t nanoseconds;
@@ -243,9 +246,9 @@ std::optional<sim::Instant> moment_in(std::string_view text) {
     const auto [stop, error] = std::from_chars(text.data(), text.data() + end, number);
     if (error != std::errc() || stop != text.data() + end) return std::nullopt;
     const double nanoseconds = number * static_cast<double>(found->nanoseconds) + 0.5;
-    if (nanoseconds >= 9.2e18) return std::nullopt;
-    return sim::Instant::origin() +
-           sim::Duration::nanoseconds(static_cast<std::int64_t>(nanoseconds));
+    if (nanoseconds >= 4e18) return std::nullopt;
+    return zero + sim::Duration::nanoseconds(static_cast<std::int64_t>(nanoseconds)) *
+                      (is_negative ? -1 : 1);
 }
 
 }  // namespace
@@ -261,11 +264,12 @@ ExitCode run_log(LogOptions options, const CommonOptions& common) {
                            "log needs exactly one run folder; separate several kinds or processes "
                            "with commas: assize log out/latest --process broker-1,broker-2");
     }
+    const sim::Instant zero = time_zero_of(runs.front());
     reports::EventFilter filter{
         .kinds = options.kinds, .processes = options.processes, .changed = options.changed};
     for (const auto& failure : {check_kinds(options.kinds), take_about(options.about, filter),
-                                parse_time_option("--from", options.from, filter.from),
-                                parse_time_option("--to", options.to, filter.to)}) {
+                                parse_time_option("--from", options.from, zero, filter.from),
+                                parse_time_option("--to", options.to, zero, filter.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     const auto run = read_saved_run(runs.front());
@@ -340,15 +344,16 @@ Json event_json(const reports::EventLog& log, const reports::Describer& describe
 
 std::string event_line(const reports::EventLog& log, const reports::Describer& describer,
                        std::size_t index) {
-    return fmt::format("{:>10}  {:<8} {:<15} {}", reports::milliseconds(log[index].at),
-                       fmt::format("#{}", log[index].id.value()), describer.who(index),
-                       describer.line(index));
+    return fmt::format(
+        "{:>10}  {:<8} {:<15} {}", reports::milliseconds(log[index].at, log.time_zero()),
+        fmt::format("#{}", log[index].id.value()), describer.who(index), describer.line(index));
 }
 
 std::optional<std::string> parse_time_option(std::string_view option, const std::string& text,
+                                             sim::Instant zero,
                                              std::optional<sim::Instant>& moment) {
     if (text.empty()) return std::nullopt;
-    moment = moment_in(text);
+    moment = moment_in(text, zero);
     if (moment) return std::nullopt;
     return fmt::format("{} is '{}'; use a time such as 2943.190 (in ms), 2.9s or 300us", option,
                        text);

@@ -49,10 +49,11 @@ nlohmann::ordered_json event_json(const reports::EventLog& log, const reports::D
 std::string event_line(const reports::EventLog& log, const reports::Describer& describer,
                        std::size_t index);
 
-/// Parses a time within a run, such as "2943.190" (milliseconds, as in reports), "2.9s" or "300us".
+/// Parses a time since `zero`, such as "2943.190" (milliseconds, as in reports), "-2s" or "300us".
 /// Does not change `moment` if `text` is empty. If `text` is invalid, returns an error message that
 /// names the option.
 std::optional<std::string> parse_time_option(std::string_view option, const std::string& text,
+                                             sim::Instant zero,
                                              std::optional<sim::Instant>& moment);
 
 }  // namespace assize::scenarios

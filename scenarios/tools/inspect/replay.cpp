@@ -10,6 +10,7 @@
 #include "checkers/caveat_list.h"
 #include "checkers/verdict_inputs.h"
 #include "reports/json/verdict_json.h"
+#include "reports/words/quoting.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/os/permissions.h"
@@ -18,6 +19,7 @@
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/first_difference.h"
 #include "scenarios/tools/run/load_plan.h"
+#include "scenarios/tools/run/run_experiments.h"
 #include "scenarios/tools/run/run_output.h"
 #include "scenarios/tools/run/saved_run.h"
 #include "scenarios/tools/serve/session_replay.h"
@@ -92,6 +94,20 @@ std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
            difference_in_nodes(saved.folder / kNodesFolder, again);
 }
 
+/// The options in the advice belong to `assize run`, and not to this command.
+void note_command_for_advice(reports::RunSummary& summary, const std::string& command) {
+    if (std::ranges::any_of(summary.verdict.advice, &checkers::Advice::tested))
+        summary.notes.push_back(fmt::format("to try the advice, add its options to `{}`", command));
+}
+
+/// The arguments of the saved advice refer to the user's scenario, which only the run had.
+void copy_experiments(const reports::RunSummary& saved, reports::RunSummary& summary) {
+    summary.needed_faults = saved.needed_faults;
+    summary.verdict.advice = saved.verdict.advice;
+    summary.rejected_advice = saved.rejected_advice;
+    note_command_for_advice(summary, saved.reproduce);
+}
+
 }  // namespace
 
 ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
@@ -143,7 +159,14 @@ ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
         summary.determinism = reports::Determinism::kChecked;
     if (!is_same) summary.exit_code.reset();
     if (!is_same && summary.target) summary.target->is_replayable = false;
-    if (!is_served) find_needed_faults(*plan, summary);
+    if (saved->summary && is_same) {
+        copy_experiments(*saved->summary, summary);
+    } else if (!is_served) {
+        const std::string text = read_text(saved->plan_path).value_or("");
+        run_experiments({*plan, {.path = saved->plan_path}, text}, again.result, summary, common,
+                        options.limits);
+        note_command_for_advice(summary, "assize run " + reports::for_shell(saved->plan_path));
+    }
     print_report(summary, again, common);
     print_plan_errors(saved->plan_path, again.result);
     // If a limit stopped either run early, different trace hashes do not indicate non-determinism.

@@ -329,6 +329,7 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
             ExitCode::kUsage,
             fmt::format("--view is '{}'; use story, messages or causes", request.view));
     }
+    const sim::Instant zero = time_zero_of(request.run);
     reports::TimelineOptions options{
         .all = request.all,
         // With --all, everything is on one long page unless --rows is given.
@@ -338,8 +339,8 @@ ExitCode run_timeline(const TimelineRequest& request, const CommonOptions& commo
         .command = fmt::format("assize timeline {} --all", for_shell(request.run))};
     for (const auto& failure :
          {check_outputs(request.outputs), take_slices(request.slices, options.subjects),
-          parse_time_option("--from", request.from, options.from),
-          parse_time_option("--to", request.to, options.to)}) {
+          parse_time_option("--from", request.from, zero, options.from),
+          parse_time_option("--to", request.to, zero, options.to)}) {
         if (failure) return print_error(ExitCode::kUsage, *failure);
     }
     // Printed times omit the nanoseconds. Round --to up, so that it includes every event that is

@@ -72,6 +72,24 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
     return std::nullopt;
 }
 
+/// Draws a plan, and then applies the settings for its tables, such as those of its advice.
+sim::Result<Plan, LoadError> draw_and_change(PlanChoice choice) {
+    constexpr std::string_view kTables[] = {"producer.",     "consumer.",       "pipeline.",
+                                            "topic.",        "cluster.config.", "cluster.features.",
+                                            "cluster.nodes."};
+    std::vector<std::string> changes;
+    for (const std::string& each : std::exchange(choice.settings, {})) {
+        const auto is_its = [&](std::string_view table) { return each.starts_with(table); };
+        (std::ranges::any_of(kTables, is_its) ? changes : choice.settings).push_back(each);
+    }
+    auto drawn = draw_chosen(choice);
+    if (!drawn || changes.empty()) return drawn;
+    auto plan = read_plan(to_toml(*drawn), choice.path, changes);
+    if (!plan) return sim::Failure(bad_input(to_string(plan.error())));
+    for (FaultPlan& each : plan->faults) each.line = 0;  // The user has no such file.
+    return std::move(*plan);
+}
+
 }  // namespace
 
 sim::Result<std::string, LoadError> read_text(const std::string& path) {
@@ -86,6 +104,10 @@ sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_o
             name_or_path, command, for_shell(name_or_path))));
     }
     return find_scenario(name_or_path).map_error(bad_input).and_then(read_text);
+}
+
+sim::Result<std::string, LoadError> read_chosen_text(const PlanChoice& choice) {
+    return choice.path == kSwarmPath ? std::string() : read_scenario_text(choice.path);
 }
 
 sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path) {
@@ -120,13 +142,13 @@ sim::Result<Plan, LoadError> with_bug(Plan plan, std::optional<model::PlantedBug
 }
 
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, Secrets* secrets) {
-    if (choice.path == kSwarmPath) return draw_chosen(choice);
-    const auto text = TRY(read_scenario_text(choice.path));
+    const auto text = TRY(read_chosen_text(choice));
     return load_plan(choice, text, secrets);
 }
 
 sim::Result<Plan, LoadError> load_plan(const PlanChoice& choice, std::string_view text,
                                        Secrets* secrets) {
+    if (choice.path == kSwarmPath) return draw_and_change(choice);
     const auto broker_file = TRY(read_broker_file(choice.broker_config));
     if (is_plan(text)) {
         auto plan = read_plan(text, choice.path, choice.settings, broker_file, secrets);

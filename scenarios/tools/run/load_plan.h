@@ -62,6 +62,9 @@ sim::Result<std::string, LoadError> read_text(const std::string& path);
 /// Fails: the error is kBadInput if the scenario cannot be found or read.
 sim::Result<std::string, LoadError> read_scenario_text(const std::string& name_or_path);
 
+/// Like read_scenario_text(), but also accepts kSwarmPath, whose text is empty.
+sim::Result<std::string, LoadError> read_chosen_text(const PlanChoice& choice);
+
 /// Reads the file that --broker-config names. Returns an empty BrokerFile if there is no path.
 /// Fails: the error is kBadInput if the file cannot be read or is invalid.
 sim::Result<BrokerFile, LoadError> read_broker_file(const std::optional<std::string>& path);

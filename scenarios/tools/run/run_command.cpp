@@ -10,6 +10,7 @@
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/run/run_folder.h"
 #include "scenarios/tools/run/first_difference.h"
+#include "scenarios/tools/run/run_experiments.h"
 #include "scenarios/tools/run/run_output.h"
 
 namespace assize::scenarios {
@@ -29,8 +30,9 @@ LiveOptions live_options_of(const RunCommandOptions& options, const std::string&
             .strict = options.strict};
 }
 
-ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOptions& options,
+ExitCode run_plan(const LoadedPlan& loaded, const RunCommandOptions& options,
                   const CommonOptions& common) {
+    const auto& [plan, choice, text] = loaded;
     StepTimer phases(common.verbose);
     std::string reproduce = command_for(choice, plan.seed);
     if (options.on) reproduce += " --on " + for_shell(*options.on);
@@ -78,8 +80,9 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
         phases.done("the second run");
     }
     if (determinism != ExitCode::kHeld) summary.exit_code.reset();
-    find_needed_faults(plan, summary);
-    phases.done("the runs without each fault");
+    run_experiments(loaded, live_run.result, summary, common, options.limits,
+                    options.max_rerun_events);
+    phases.done("the further runs");
     write_reports(*folder, summary, live_run, plan_text, phases);
     print_report(summary, live_run, common);
     print_plan_errors(choice.path, live_run.result);
@@ -91,7 +94,9 @@ ExitCode run_plan(const Plan& plan, const PlanChoice& choice, const RunCommandOp
 ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& common) {
     const auto choice = choice_of(options);
     if (!choice) return print_error(ExitCode::kUsage, choice.error());
-    auto plan = load_plan(*choice);
+    const auto text = read_chosen_text(*choice);
+    if (!text) return print_error(text.error());
+    auto plan = load_plan(*choice, *text);
     if (!plan) return print_error(plan.error());
     if (options.on) plan->on = options.on == "model" ? std::nullopt : options.on;
     if (options.clients)
@@ -104,7 +109,7 @@ ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& com
                                                  command_for(*choice, plan->seed),
                                                  default_release_for(plan->cluster))));
     }
-    if (!has_real_processes(*plan)) return run_plan(*plan, *choice, options, common);
+    if (!has_real_processes(*plan)) return run_plan({*plan, *choice, *text}, options, common);
     if (!options.prepare_real_run) {
         return print_error(
             ExitCode::kUsage,
@@ -117,7 +122,7 @@ ExitCode run_scenario(const RunCommandOptions& options, const CommonOptions& com
     if (!prepared) return print_error(prepared.error());
     if (chosen.real_time && options.check_determinism)
         return print_error(ExitCode::kUnavailable, "--check-determinism needs virtual time");
-    return run_plan(*plan, *choice, chosen, common);
+    return run_plan({*plan, *choice, *text}, chosen, common);
 }
 
 ExitCode compare_runs(const Plan& plan, const LiveRun& first, const LiveRun& second,

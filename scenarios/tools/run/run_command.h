@@ -1,9 +1,11 @@
 #pragma once
 
+#include <cstdint>
 #include <filesystem>
 #include <optional>
 #include <string>
 
+#include "scenarios/experiments/reruns.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/exit_code.h"
 #include "scenarios/tools/run/live_run.h"
@@ -28,6 +30,7 @@ struct RunCommandOptions : PlanOptions {
     bool clients_only = false;
     bool check_determinism = false;
     Limits limits = {};
+    std::int64_t max_rerun_events = kEventsOfReruns;
     MetricsOption metrics = {};
     PrepareRealRun* prepare_real_run = nullptr;  // Null in a program that cannot start Kafka.
 };

@@ -19,12 +19,10 @@
 #include "reports/words/quoting.h"
 #include "reports/words/sentences.h"
 #include "scenarios/console/build_info.h"
-#include "scenarios/console/interrupt.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/safe_streams.h"
 #include "scenarios/plan/secured_cluster.h"
-#include "scenarios/run/needed_faults.h"
 #include "scenarios/tools/run/load_plan.h"
 #include "sim/result.h"
 
@@ -106,6 +104,10 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
     // verdict does not cover these faults.
     std::vector<std::string> notes = errors_in_words(path, result);
     std::ranges::copy(result.notes, std::back_inserter(notes));
+    std::vector<reports::IdleFault> idle = result.idle_faults;
+    for (const RunError& each : result.errors) {
+        if (each.kind == RunError::Kind::kIdleFault) idle.push_back({each.fault, false, each.what});
+    }
     return {.scenario = plan.scenario,
             .path = path,
             .title = plan.title,
@@ -129,21 +131,8 @@ reports::RunSummary summary_of(const Plan& plan, const std::string& path, const 
             .verdict = result.verdict,
             .target = result.target,
             .completed = !result.stopped_early,
+            .idle_faults = std::move(idle),
             .exit_code = static_cast<int>(exit_code_of(result))};
-}
-
-void find_needed_faults(const Plan& plan, reports::RunSummary& summary) {
-    const bool has_effect = reports::has_effect(reports::headline_of(summary.verdict));
-    // On real Kafka, the additional runs would take minutes. `assize why` does them.
-    if (has_real_processes(plan) || !has_effect || summary.stopped_early ||
-        summary.stats.faults == 0)
-        return;
-    const InterruptGuard guard;
-    summary.needed_faults =
-        faults_needed_for(plan, summary.verdict, summary.stats.events, kEventsOfReruns,
-                          {.reproduce = summary.reproduce,
-                           .interrupted = InterruptGuard::is_interrupt_requested,
-                           .sees_nodes = summary.verdict.not_checked.empty()});
 }
 
 void print_plan_errors(const std::string& path, const RunResult& result) {

@@ -23,13 +23,6 @@ namespace assize::scenarios {
 reports::RunSummary summary_of(const Plan& plan, const std::string& path, const RunResult& result,
                                const std::string& reproduce);
 
-/// Finds out which faults caused a run to fail or to have an impact, such as lost records or an
-/// outage. For each fault, runs the plan again without that fault. Stores the result in
-/// `summary.needed_faults`. Does nothing if the run passed without any impact, if the extra runs
-/// would take more than a second or two, or after Ctrl-C.
-/// Requires: `summary` is the result of running `plan` on the model with simulated clients.
-void find_needed_faults(const Plan& plan, reports::RunSummary& summary);
-
 /// Prints the reason why a run has no verdict to standard error. Returns the exit code.
 ExitCode print_run_error(const Plan& plan, const std::string& path, const RunResult& result,
                          const std::string& reproduce);

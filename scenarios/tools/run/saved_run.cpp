@@ -39,6 +39,17 @@ std::string why_no_trace(const fs::path& path, const reports::TraceReadError& er
     return what;
 }
 
+sim::Result<reports::RunSummary, std::string> read_summary_in(const std::string& folder) {
+    std::error_code ignored;
+    if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
+    const fs::path path(folder);
+    TRY(confine_run_folder(path));
+    const std::string verdict = (path / "verdict.json").string();
+    const auto text = TRY(read_whole_file(verdict));
+    auto summary = TRY(reports::read_verdict_json(text, verdict, checkers::list_caveats()));
+    return summary;
+}
+
 }  // namespace
 
 sim::Result<reports::Excerpt, std::string> read_events(const reports::EventLog::Origin& origin,
@@ -84,18 +95,18 @@ std::optional<LoadError> refuse_unrepeatable_run(const fs::path& folder) {
 
 sim::Result<SavedRun, std::string> read_saved_run(const std::string& folder,
                                                   const reports::Interest& interest) {
-    std::error_code ignored;
-    if (!fs::is_directory(folder, ignored)) return sim::Failure(why_no_folder(folder));
     const fs::path path(folder);
-    TRY(confine_run_folder(path));
-    const std::string verdict = (path / "verdict.json").string();
-    const auto text = TRY(read_whole_file(verdict));
-    auto summary = TRY(reports::read_verdict_json(text, verdict, checkers::list_caveats()));
+    auto summary = TRY(read_summary_in(folder));
     auto excerpt = TRY(read_events_in(path, summary.verdict, interest));
     return SavedRun{.folder = folder,
                     .summary = std::move(summary),
                     .log = std::move(excerpt.log),
                     .plan = read_whole_file((path / "plan.toml").string()).value_or("")};
+}
+
+sim::Instant time_zero_of(const std::string& folder) {
+    const auto summary = read_summary_in(folder);
+    return summary ? summary->verdict.time_zero : sim::Instant::origin();
 }
 
 std::string plan_path_of(const std::string& run_or_plan) {

@@ -47,4 +47,7 @@ std::string plan_path_of(const std::string& run_or_plan);
 /// there is no such run.
 std::filesystem::path latest_run_in(const std::filesystem::path& out);
 
+/// Returns Verdict::time_zero of a saved run, or the origin if read_saved_run() would fail.
+sim::Instant time_zero_of(const std::string& folder);
+
 }  // namespace assize::scenarios

@@ -15,6 +15,7 @@
 
 #include "model/facts/security.h"
 #include "model/facts/trial.h"
+#include "reports/story/story.h"
 #include "scenarios/console/interrupt.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/os/browser.h"
@@ -290,9 +291,11 @@ void SessionFrontend::write(const std::vector<std::byte>& bytes) {
 }
 
 void SessionFrontend::say_now(const std::string& what) const {
-    const sim::Instant now = clients_->world().simulation().now();
-    const std::int64_t ms = now.since_origin() / sim::Duration::milliseconds(1);
-    say(fmt::format("{:4}.{:03} s  {}", ms / 1000, ms % 1000, what));
+    const World& world = clients_->world();
+    const sim::Instant now = world.simulation().now();
+    say(fmt::format(
+        "{:>10}  {}",
+        world.time_zero ? reports::story_time((now - *world.time_zero).nanoseconds()) : "", what));
 }
 
 void SessionFrontend::say(std::string_view line) const {

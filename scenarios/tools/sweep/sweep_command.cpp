@@ -238,7 +238,6 @@ std::string swept_heading(const Sweep& sweep, const std::string& key) {
     return std::ranges::count_if(sweep.keys, ends_so) == 1 ? end : key;
 }
 
-/// Returns a document that contains only the overall result of the sweep.
 ExitCode exit_code_of_sweep(const Sweep& sweep) {
     if (InterruptGuard::is_interrupt_requested()) return ExitCode::kInterrupted;
     ExitCode worst = ExitCode::kHeld;
@@ -247,6 +246,7 @@ ExitCode exit_code_of_sweep(const Sweep& sweep) {
     return worst;
 }
 
+/// Returns a document that contains only the overall result of the sweep.
 Document swept_answer(const Sweep& sweep) {
     std::size_t failed = 0, lost = 0, affected = 0, open = 0, with_failed_sends = 0;
     for (const SweepRun& run : sweep.runs) {

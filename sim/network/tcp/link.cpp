@@ -34,7 +34,9 @@ void check(const LinkProfile& profile) {
 }  // namespace
 
 Instant Wire::pass(Instant now, std::size_t bytes) {
-    busy_until = std::max(now, busy_until) + time_to_send(bytes, bytes_per_second, 1);
+    const Duration work = time_to_send(bytes, bytes_per_second, 1);
+    busy_until = std::max(now, busy_until) + work;
+    saturated_since = load.add(work, busy_until);
     return busy_until;
 }
 
@@ -44,7 +46,8 @@ Link::PacketTimes Link::send(Instant now, std::size_t bytes, const Slowdown& slo
     Instant departs = busy_until;
     if (sender) [[unlikely]]
         departs = std::max(departs, sender->pass(now, bytes));
-    return {departs, departs + profile.latency.draw(random) + slowdown.extra_latency};
+    return {departs, departs + profile.latency.draw(random) + slowdown.extra_latency,
+            load.add(busy_until - begins, busy_until)};
 }
 
 Link& Links::between(HostId from, HostId to) {

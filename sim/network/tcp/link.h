@@ -3,8 +3,10 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <utility>
 
+#include "sim/busy_period.h"
 #include "sim/id.h"
 #include "sim/network/profile.h"
 #include "sim/network/rule.h"
@@ -17,6 +19,8 @@ namespace assize::sim::tcp {
 struct Wire {
     std::int64_t bytes_per_second;
     Instant busy_until = Instant::origin();
+    BusyPeriod load = {};
+    std::optional<Instant> saturated_since = std::nullopt;  // Set if the last bytes showed that.
 
     /// Queues bytes behind earlier ones. Returns the time when they have passed.
     Instant pass(Instant now, std::size_t bytes);
@@ -32,12 +36,15 @@ struct Link {
     Wire* sender = nullptr;    // Interface of the sending host. Null if unlimited.
     Wire* receiver = nullptr;  // Interface of the receiving host. Null if unlimited.
 
+    BusyPeriod load = {};
+
     bool is_loopback() const { return from == to; }
 
     /// Times at which a packet sent now has left, after earlier packets, and arrives.
     struct PacketTimes {
         Instant departs;
         Instant arrives;
+        std::optional<Instant> saturated_since;  // See BusyPeriod::add().
     };
     PacketTimes send(Instant now, std::size_t bytes, const Slowdown& slowdown);
 };

@@ -4,6 +4,7 @@
 #include <tuple>
 
 #include "sim/invariant.h"
+#include "sim/network/facts.h"
 #include "sim/simulation.h"
 
 namespace assize::sim::tcp {
@@ -36,6 +37,13 @@ void flip_bits(std::vector<std::byte>& bytes, const std::vector<std::uint64_t>& 
     for (const std::uint64_t bit : which) bytes[bit / 8] ^= std::byte{1} << (bit % 8);
 }
 
+void report_if_saturated(Simulation& simulation, HostId host, const Wire& wire) {
+    if (!wire.saturated_since) return;
+    simulation.emit(NetworkSaturated{host, std::nullopt, wire.bytes_per_second,
+                                     *wire.saturated_since, wire.busy_until},
+                    {.changed = Changed::kNo});
+}
+
 }  // namespace
 
 void PacketTransport::send(TcpState& tcp_state, Side sender, Packet packet) {
@@ -51,6 +59,14 @@ void PacketTransport::send(TcpState& tcp_state, Side sender, Packet packet) {
     }
     tcp_state.last_packet_at = simulation_.now();
     const Link::PacketTimes flight = link->send(simulation_.now(), bytes, slowdown);
+    if (link->sender) [[unlikely]]
+        report_if_saturated(simulation_, link->from, *link->sender);
+    if (flight.saturated_since) [[unlikely]] {
+        const std::int64_t rate = link->profile.bytes_per_second / slowdown.bandwidth_divisor;
+        simulation_.emit(
+            NetworkSaturated{link->from, link->to, rate, *flight.saturated_since, link->busy_until},
+            {.changed = Changed::kNo});
+    }
     packet.departs = flight.departs;
     packet.due = flight.arrives + delay;
     const bool first = direction.stream.nothing_in_flight();
@@ -121,6 +137,7 @@ bool PacketTransport::look_at_first(TcpState& tcp_state, Side sender) {
             if (direction.link->receiver && !packet.passed) [[unlikely]] {
                 packet.passed = true;
                 packet.due = direction.link->receiver->pass(simulation_.now(), packet.bytes.size());
+                report_if_saturated(simulation_, direction.link->to, *direction.link->receiver);
                 break;
             }
             packet_handler_.on_arrival(tcp_state, sender);

@@ -238,14 +238,15 @@ TEST_F(RecoveryAfterFaults, a_corrupt_metadata_log_explains_a_controller_that_ca
                                                 .path = "/data/__cluster_metadata-0/0.log",
                                                 .operation = sim::DiskOperation::kRead,
                                                 .effect = "rots_bit"});
-    const auto caveats_after = [this](const char* why) {
+    const auto caveats_after = [this](bool is_of_metadata) {
         trial.start("broker-3");
-        trial.tell("broker-3", model::NodeFailed{.node = 3, .why = why});
+        trial.tell("broker-3",
+                   model::NodeFailed{.node = 3, .why = "", .is_of_metadata = is_of_metadata});
         trial.crash("broker-3");
         return trial.caveats(Anomaly::kNoRecovery, {.node = "broker-3"});
     };
-    EXPECT_EQ(caveats_after("no log directory can be used"), "");
-    EXPECT_EQ(caveats_after("the controller failed"), "corrupt-file");
+    EXPECT_EQ(caveats_after(false), "");
+    EXPECT_EQ(caveats_after(true), "corrupt-file");
 }
 
 TEST_F(RecoveryAfterFaults, corrupt_metadata_at_the_leader_stops_only_nodes_that_lack_it) {

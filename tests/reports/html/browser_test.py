@@ -148,7 +148,8 @@ class Report(unittest.TestCase):
 
     def test_the_account_says_what_became_of_the_records(self):
         self.open("harmed")
-        self.assertEqual(self.text(".legend"), "30 acknowledged\n12 acknowledged, then lost\n"
+        self.assertEqual(self.text(".fates .legend"),
+                         "30 acknowledged\n12 acknowledged, then lost\n"
                                                "5 failed\n1 no response")
         self.assertIn("12 acknowledged, and lost from the log", self.text("#records"))
         self.assertIn("7 deleted by retention.ms before a consumer read them",

@@ -22,7 +22,8 @@ using checkers::CaveatKind;
 using checkers::Evidence;
 
 constexpr CaveatInfo sample_caveat(std::string_view id, CaveatKind kind, Evidence evidence) {
-    return {id, kind, evidence, "A replica is elected too early", "KIP-966", "4.4.0", "wait", "x"};
+    return {id, kind, evidence, "A replica is elected too early", "KIP-966", "4.4.0", "wait",
+            {}, "",   "x"};
 }
 constexpr CaveatInfo kSampleBug =
     sample_caveat("a-bug", CaveatKind::kKafkaBug, Evidence::kReproduced);
@@ -71,7 +72,8 @@ TEST(CaveatText, a_bug_of_kafka_is_a_violation_with_its_workaround) {
     EXPECT_EQ(story.about_exit_code,
               "The exit code is 1, because a guarantee was violated. "
               "--allow a-bug accepts this cause.");
-    EXPECT_EQ(story.advice, Lines{"Wait."});
+    EXPECT_EQ(sim::collect<std::string>(story.advice, &AdviceText::change),
+              (Lines{"Wait.", "No release of Kafka is known to fix this bug."}));
     EXPECT_NE(details_of(run).find("reproduced on a real Kafka: KIP-966"), std::string::npos);
     EXPECT_NE(details_of(run).find("4.4.0"), std::string::npos);
 }

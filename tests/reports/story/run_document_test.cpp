@@ -45,17 +45,20 @@ This violates the guarantee durability.acked-survives.
 The exit code is 1, because a guarantee was violated.
 
 What happened
-  1  2.139 s  A network partition separates broker-1 (the leader of orders-0) from broker-2 and
+  1  2.140 s  A network partition separates broker-1 (the leader of orders-0) from broker-2 and
               broker-3 for 798 ms.
-  2  2.190 s  The ISR of orders-0 changes to broker-1. producer-1 receives the acknowledgement for
+  2  2.191 s  The ISR of orders-0 changes to broker-1. producer-1 receives the acknowledgement for
               offset 41.
-  3  2.194 s  broker-1 (the leader of orders-0) crashes. It is the only replica that has offset 41.
+  3  2.195 s  broker-1 (the leader of orders-0) crashes. It is the only replica that has offset 41.
               It restarts 745 ms later.
-  4  2.699 s  The controller elects broker-2 as the leader of orders-0. The election is unclean.
-  5  2.942 s  broker-1 truncates offset 41 of orders-0.
+  4  2.700 s  The controller elects broker-2 as the leader of orders-0. The election is unclean.
+  5  2.943 s  broker-1 truncates offset 41 of orders-0.
 
 What clients saw
   No send failed.
+
+How to prevent it
+  Assize knows no setting that helps against the loss.
 
 A second run had the same trace, so this run is deterministic.
 Report:     out/rolling_crash-41/report.html
@@ -69,7 +72,7 @@ TEST(RunDocument, only_the_needed_faults_are_steps_if_they_are_known) {
     EXPECT_THAT(output_of(run), Not(HasSubstr("network partition")));
     EXPECT_THAT(output_of(run), HasSubstr("(the leader of orders-0) crashes"));
     run.needed_faults.emplace();
-    EXPECT_THAT(output_of(run), HasSubstr("The run has the same result without its faults."));
+    EXPECT_THAT(output_of(run), HasSubstr("The same effect also occurs without the faults."));
 }
 
 TEST(RunDocument, a_pass_has_no_advice_and_no_sentence_about_the_exit_code) {
@@ -98,9 +101,10 @@ TEST(RunDocument, an_allowed_loss_has_its_reason_and_one_advice_for_all_producer
     const std::string text = output_of(run);
     EXPECT_THAT(text, HasSubstr("\nKafka allows this: acks=1 does not wait for followers.\n"));
     EXPECT_THAT(text, HasSubstr("no guarantee was violated. --strict makes this a failure."));
-    EXPECT_THAT(text,
-                HasSubstr("How to prevent it\n  Set acks=all on producer-1 and producer-2 (it "
-                          "is 1 now). Cost: each send waits longer.\n\n"));
+    EXPECT_THAT(
+        text,
+        HasSubstr("How to prevent it\n  Set acks=all on producer-1 and producer-2 (it "
+                  "is 1 now). Cost: each send waits longer.\n  This advice was not tested.\n\n"));
 }
 
 TEST(RunDocument, a_loss_is_red_even_if_it_is_expected) {

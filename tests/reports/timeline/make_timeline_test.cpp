@@ -139,8 +139,9 @@ TEST(MakeTimeline, a_fault_that_lasts_is_a_band_over_those_it_strikes) {
 
 TEST(MakeTimeline, a_crash_and_the_fault_that_made_it_are_one_row) {
     const Timeline timeline = losing_timeline();
-    const auto rows = std::ranges::count_if(
-        timeline.rows, [](const Timeline::Row& row) { return milliseconds(row.at) == "2195.000"; });
+    const auto rows = std::ranges::count_if(timeline.rows, [](const Timeline::Row& row) {
+        return milliseconds(row.at, sim::Instant::origin()) == "2195.000";
+    });
     EXPECT_EQ(rows, 1);
     EXPECT_TRUE(has_mark(timeline, Kind::kCrash, "crash"));
     EXPECT_FALSE(has_mark(timeline, Kind::kFault, "crash broker-1"));

@@ -11,8 +11,8 @@ sim::Instant at_ns(std::int64_t ns) {
 }
 
 TEST(Timeline, shows_times_as_milliseconds_with_three_digits) {
-    EXPECT_EQ(milliseconds(at_ns(2'192'880'999)), "2192.880");
-    EXPECT_EQ(milliseconds(at_ns(1'000)), "0.001");
+    EXPECT_EQ(milliseconds(at_ns(2'192'880'999), sim::Instant::origin()), "2192.880");
+    EXPECT_EQ(milliseconds(at_ns(1'000), sim::Instant::origin()), "0.001");
 }
 
 TEST(Timeline, says_how_long_a_break_is_in_two_or_three_digits) {

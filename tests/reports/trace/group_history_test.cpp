@@ -13,7 +13,7 @@ namespace assize::reports {
 namespace {
 
 std::string end_of(const EventLog& log, std::size_t to) {
-    return to == log.size() ? "the end" : milliseconds(log[to].at);
+    return to == log.size() ? "the end" : milliseconds(log[to].at, log.time_zero());
 }
 
 TEST(GroupHistory, knows_the_generations_and_rebalances_of_a_group) {
@@ -21,8 +21,9 @@ TEST(GroupHistory, knows_the_generations_and_rebalances_of_a_group) {
     const GroupHistory groups(log);
     std::string story;
     for (const GroupHistory::Period& period : groups.periods()) {
-        story += fmt::format("{} to {}: {}: {}\n", milliseconds(log[period.from].at),
-                             end_of(log, period.to), period.group, period_in_words(log, period));
+        story +=
+            fmt::format("{} to {}: {}: {}\n", milliseconds(log[period.from].at, log.time_zero()),
+                        end_of(log, period.to), period.group, period_in_words(log, period));
     }
     EXPECT_EQ(story, R"(1000.000 to 4010.000: billing: rebalance, 3.0 s
 4010.000 to 17000.000: billing: generation 1
@@ -36,9 +37,9 @@ TEST(GroupHistory, knows_which_consumer_has_which_partitions) {
     const GroupHistory groups(log);
     std::string story;
     for (const GroupHistory::Holding& holding : groups.holdings()) {
-        story += fmt::format("{} to {}: {}: {}\n", milliseconds(log[holding.from].at),
-                             end_of(log, holding.to), holding.process,
-                             partitions_in_words(holding.partitions));
+        story += fmt::format(
+            "{} to {}: {}: {}\n", milliseconds(log[holding.from].at, log.time_zero()),
+            end_of(log, holding.to), holding.process, partitions_in_words(holding.partitions));
     }
     EXPECT_EQ(story, R"(4012.000 to 7000.000: consumer-1: orders-0
 4014.000 to 18000.000: consumer-2: orders-1

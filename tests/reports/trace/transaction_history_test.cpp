@@ -19,8 +19,9 @@ std::string story_of(const EventLog& log, TransactionHistory::Party party) {
     for (const TransactionHistory::Period& period : transactions.periods()) {
         if (period.party != party) continue;
         const std::string to =
-            period.to == log.size() ? "the end" : milliseconds(log[period.to].at);
-        story += fmt::format("{} to {}: {}: {}, {}\n", milliseconds(log[period.from].at), to,
+            period.to == log.size() ? "the end" : milliseconds(log[period.to].at, log.time_zero());
+        story += fmt::format("{} to {}: {}: {}, {}\n",
+                             milliseconds(log[period.from].at, log.time_zero()), to,
                              lane_of(period), period_in_words(period), to_string(period.phase));
     }
     return story;

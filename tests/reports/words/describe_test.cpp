@@ -15,7 +15,8 @@ TEST(Describe, a_story_reads_as_a_person_would_tell_it) {
     const Describer describer(log);
     std::string story;
     for (std::size_t i = 7; i < log.size(); ++i) {
-        story += milliseconds(log[i].at) + " " + describer.who(i) + ": " + describer.line(i) + "\n";
+        story += milliseconds(log[i].at, log.time_zero()) + " " + describer.who(i) + ": " +
+                 describer.line(i) + "\n";
     }
     EXPECT_EQ(story, R"(0.100 controller-101: ISR {1,2,3} of orders-0 (alter partition)
 0.200 broker-1: is the leader of orders-0 in epoch 5 from @0, ISR {1,2,3}

@@ -74,7 +74,7 @@ CASES = {
         LEADER_DIES, ZOOKEEPER, "no_leader", "zookeeper.session.timeout.ms=18000", 12, 9),
     "replica.lag.time.max.ms": (
         WRITER + faults(60, 'at = "5s", cut = { from = ["broker-1"], to = ["broker-2"] }'),
-        [], "stalled_isr", "a follower did not fetch", 30, 16),
+        [], "stalled_isr", "was cut off from broker-1", 30, 16),
     "controller.quorum.voters": (
         NO_MAJORITY, [], "no_controller", "2 of 3 controllers were down", 150, 10),
     "zookeeper.connect": (
@@ -117,11 +117,12 @@ def settings_for(advice):
     return [f"{table}.config.{key}={value}"]
 
 
-def run(scenario, settings=(), exit_code=0):
+def run(scenario, settings=(), exit_code=0, reruns=True):
     """Returns the page as one line, and verdict.json."""
     with tempfile.TemporaryDirectory() as folder:
         pathlib.Path(folder, "s.toml").write_text(scenario)
         arguments = [f"--set={each}" for each in FEW_PARTITIONS + list(settings)]
+        arguments += [] if reruns else ["--max-rerun-events=0"]
         done = subprocess.run([ASSIZE, "run", "s.toml", "--seed", "1", *arguments], cwd=folder,
                               capture_output=True, text=True)
         assert done.returncode == exit_code, done.stdout + done.stderr
@@ -146,7 +147,8 @@ class Outages(unittest.TestCase):
     def test_an_outage_has_its_cause_and_shrinks_with_its_advice(self):
         for key, (scenario, settings, kind, cause, before, after) in CASES.items():
             with self.subTest(key):
-                page, verdict = run(scenario, settings)
+                # This test runs each candidate itself, and measures the state of the cluster.
+                page, verdict = run(scenario, settings, reruns=False)
                 outage = longest(verdict, kind)
                 self.assertIsNotNone(outage, page)
                 self.assertIn(cause, outage["cause"])
@@ -154,7 +156,7 @@ class Outages(unittest.TestCase):
                 self.assertGreaterEqual(seconds(outage["longest_ms"]), before, page)
                 advice = [each for each in verdict["advice"] if each["key"] == key]
                 self.assertTrue(advice, page)
-                page, verdict = run(scenario, settings + settings_for(advice[0]))
+                page, verdict = run(scenario, settings + settings_for(advice[0]), reruns=False)
                 outage = longest(verdict, kind)
                 self.assertLessEqual(seconds(outage["longest_ms"]) if outage else 0, after, page)
 

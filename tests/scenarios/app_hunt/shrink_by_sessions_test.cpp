@@ -44,7 +44,7 @@ TEST(ShrinkBySessions, keeps_the_faults_and_the_length_that_a_failure_needs) {
     ASSERT_EQ(best.plan.faults.size(), 2U);
     EXPECT_TRUE(has_fault_for(best.plan, "pause", 12) && !has_fault_for(best.plan, "pause", 13));
     EXPECT_EQ(best.failed, 10);
-    EXPECT_EQ(best.held_alone, 4);
+    EXPECT_EQ(best.held_with_fewer, 4);
 }
 
 TEST(ShrinkBySessions, finds_a_single_fault_whose_first_sessions_held_by_chance) {
@@ -53,14 +53,14 @@ TEST(ShrinkBySessions, finds_a_single_fault_whose_first_sessions_held_by_chance)
         return has_fault_for(plan, "pause", 0) && (plan.faults.size() > 1 || ++sessions > 2);
     });
     EXPECT_EQ(best.plan.faults.size(), 1U);
-    EXPECT_EQ(best.held_alone, 0);
+    EXPECT_EQ(best.held_with_fewer, 0);
 }
 
 TEST(ShrinkBySessions, reduces_a_long_chain_to_two_consecutive_faults_in_few_sessions) {
     const auto fails = [](const Plan& plan, int) {
         return has_fault_for(plan, "pause", 48) && has_fault_for(plan, "shut_down", 0);
     };
-    const TriedPlan best = shrunk_with(fails, 35, 7);
+    const TriedPlan best = shrunk_with(fails, 36, 7);
     EXPECT_EQ(best.plan.faults.size(), 2U);
     EXPECT_EQ(best.failed, 10);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Explains and compares runs: assize why, assize diff, and the causes that a run names.
+"""The causes that a run names, and the reports of long runs.
 
     explain_test.py PROGRAM
 """
@@ -13,8 +13,6 @@ import unittest
 from pathlib import Path
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()
-
-HELD, USAGE, BAD_INPUT = 0, 64, 65  # As in scenarios/run/exit_code.h.
 
 # The leader acknowledges records that no other replica has, and crashes. The pause is harmless.
 SCENARIO = """\
@@ -63,87 +61,6 @@ at = "2s"
 crash = "broker-1"
 for = "2s"
 """
-
-
-class Explain(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        cls.folder = tempfile.TemporaryDirectory()
-        cls.scenario = str(Path(cls.folder.name) / "loses.toml")
-        Path(cls.scenario).write_text(SCENARIO, encoding="utf-8")
-        cls.run_folder = str(Path(cls.folder.name) / "latest")
-        cls.assize("run", cls.scenario, "--out", cls.folder.name)
-
-    @classmethod
-    def tearDownClass(cls):
-        cls.folder.cleanup()
-
-    @staticmethod
-    def assize(*arguments):
-        return subprocess.run([PROGRAM, *arguments], capture_output=True, text=True)
-
-    # --- why
-
-    def test_why_names_the_needed_faults_and_the_share_of_futures_that_fail(self):
-        answer = self.assize("why", self.run_folder, "--futures", "2", "--json")
-        self.assertEqual(answer.returncode, HELD, answer.stderr)
-        why = json.loads(answer.stdout)
-        self.assertEqual(why["property"], "durability.acked-survives")
-        self.assertEqual([fault["needed"] for fault in why["faults"]], [False, True, True])
-        crash = why["faults"][2]
-        self.assertLessEqual(crash["earliest_ns"], crash["at_ns"])
-        self.assertLessEqual(crash["at_ns"], crash["latest_ns"])
-        for step in why["witness"]:
-            self.assertEqual((step["before"]["futures"], step["after"]["futures"]), (2, 2))
-        self.assertEqual(why["witness"][-1]["after"]["failed"], 2)
-
-    def test_why_prints_a_page(self):
-        text = self.assize("why", self.run_folder, "--futures", "0").stdout
-        self.assertRegex(text, r"\ADATA LOST: ")
-        for words in ("What happened", "The failure needs 2 of 3 faults", "can start between",
-                      "Not needed: pause consumer-1", "assize diff"):
-            self.assertIn(words, text)
-        self.assertLessEqual(max(map(len, text.splitlines())), 100)
-
-    def test_why_has_the_likelihood_of_each_step_that_the_run_shows(self):
-        text = self.assize("why", self.run_folder, "--futures", "1").stdout
-        steps = re.findall(r"(?m)^  \d +-?[\d.]+ s .*", text)
-        self.assertGreater(len(steps), 3)
-        replay = self.assize("replay", self.run_folder).stdout
-        self.assertEqual([step for step in steps if step not in replay], [])
-        rows = re.findall(r"(?m)^ +\d +([01]) of 1 +([01]) of 1$", text)
-        self.assertEqual((len(rows), rows[-1][1]), (len(steps), "1"))
-
-    # --- diff
-
-    def test_diff_compares_with_the_nearest_run_that_does_not_fail(self):
-        answer = self.assize("diff", self.run_folder, "--json")
-        self.assertEqual(answer.returncode, HELD, answer.stderr)
-        diff = json.loads(answer.stdout)
-        self.assertFalse(diff["same"])
-        self.assertEqual(diff["first_difference"]["first"]["kind"], "fault_began")
-        self.assertIn("crash broker-1", diff["second"]["run"])
-        both = [row for row in diff["events"] if row["first"] and row["second"]]
-        only_first = [row for row in diff["events"] if not row["second"]]
-        self.assertTrue(both and only_first)
-
-    def test_diff_of_equal_runs_says_so(self):
-        text = self.assize("diff", self.run_folder, self.scenario).stdout
-        self.assertIn("Both runs are the same", text)
-
-    # --- Runs that do not fail.
-
-    def test_a_run_without_a_failure_is_refused(self):
-        quiet = str(Path(self.folder.name) / "quiet.toml")
-        Path(quiet).write_text(SCENARIO.partition("[[fault]]")[0], encoding="utf-8")
-        for command in ("why", "diff"):
-            answer = self.assize(command, quiet)
-            self.assertEqual((answer.returncode, answer.stdout), (USAGE, ""))
-            self.assertIn("has no failure to explain", answer.stderr)
-
-    def test_a_missing_run_is_refused(self):
-        for command in ("why", "diff"):
-            self.assertEqual(self.assize(command, "nowhere").returncode, BAD_INPUT)
 
 
 class Causes(unittest.TestCase):
@@ -229,7 +146,9 @@ class Causes(unittest.TestCase):
 class LongRun(unittest.TestCase):
     """The same loss after five minutes. With little memory that is a long run."""
 
-    assize = staticmethod(Explain.assize)
+    @staticmethod
+    def assize(*arguments):
+        return subprocess.run([PROGRAM, *arguments], capture_output=True, text=True)
 
     @classmethod
     def setUpClass(cls):
@@ -273,12 +192,6 @@ class LongRun(unittest.TestCase):
             long, whole = self.answers(*command)
             self.assertGreater(len(long), 100)
             self.assertTrue(long == whole, command)
-
-    def test_diff_finds_the_fault_that_was_left_out(self):
-        diff = json.loads(self.assize("diff", self.long, self.whole, "--json").stdout)
-        self.assertTrue(diff["same"])
-        diff = json.loads(self.assize("diff", self.long, "--json").stdout)
-        self.assertEqual(diff["first_difference"]["first"]["kind"], "fault_began")
 
 
 if __name__ == "__main__":

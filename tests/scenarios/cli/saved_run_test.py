@@ -125,7 +125,7 @@ class KeptRun(unittest.TestCase):
         self.assert_refused(USAGE, "did you mean isr_committed?",
                             "log", run, "--kind", "isr_commited")
         self.assert_refused(USAGE, "no process 'broker-9'", "log", run, "--process", "broker-9")
-        for time in ("soon", "1x", "1.2.3", "-3", "99999999999999999999s"):
+        for time in ("soon", "1x", "1.2.3", "--3", "99999999999999999999s"):
             self.assert_refused(USAGE, "--from", "log", run, f"--from={time}")
         for about in ("orders-0@", "orders-0@x", "@3"):
             self.assert_refused(USAGE, "--about", "log", run, "--about", about)

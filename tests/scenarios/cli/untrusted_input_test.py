@@ -121,7 +121,7 @@ class Jars(HostileFolder):
         plan = self.plan()
         for line in 'on = "kafka:in/jars"', 'clients = "java:in/jars"':
             self.write("in/p.toml", f"{line}\n{plan}")
-            for command in "run", "replay", "shrink", "why", "confirm", "hunt --runs 1 -j1":
+            for command in "run", "replay", "shrink", "confirm", "hunt --runs 1 -j1":
                 self.assert_refused(f"{command} in/p.toml", "p.toml:1:.*--allow-jars in/jars")
 
     def test_an_upgrade_does_not_choose_a_folder(self):
@@ -159,7 +159,7 @@ class Folders(HostileFolder):
     def test_a_link_does_not_lead_out_of_a_run_folder(self):
         self.plan()
         self.link("out/latest/plan.toml")
-        for command in "timeline {} -o a.html", "replay {}", "shrink {}", "why {}", "confirm {}":
+        for command in "timeline {} -o a.html", "replay {}", "shrink {}", "confirm {}":
             self.assert_refused(command.format("out/latest"), "plan.toml .*--allow-files")
 
     def test_a_link_does_not_redirect_a_file_that_is_written(self):

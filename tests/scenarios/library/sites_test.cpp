@@ -43,9 +43,7 @@ TEST(Sites, two_stop_without_either_and_with_an_odd_quorum_without_the_larger_on
     EXPECT_EQ(even.texts("fault_began", "targets").at(0),
               "broker-1 broker-3 controller-101 controller-103");
     EXPECT_EQ(writes_go_on(even), (std::vector{false, false}));
-    EXPECT_EQ(std::ranges::count(even.result.verdict.advice, "5 nodes in three racks",
-                                 &checkers::Advice::proposed),
-              1);
+    EXPECT_EQ(std::ranges::count(even.result.verdict.advice, "5", &checkers::Advice::proposed), 1);
     for (const char* voters : {"cluster.controllers=3", "cluster.zookeepers=3"}) {
         EXPECT_EQ(writes_go_on(record(plan_of_sites("two_sites", {voters}))),
                   (std::vector{false, true}))

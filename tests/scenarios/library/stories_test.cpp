@@ -10,11 +10,11 @@
 #include "reports/drawing/text.h"
 #include "reports/story/story.h"
 #include "reports/story/story_picture.h"
+#include "scenarios/experiments/needed_faults.h"
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/os/input_file.h"
-#include "scenarios/run/needed_faults.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/source_path.h"
 
@@ -92,11 +92,10 @@ TEST_P(LibraryStory, has_each_needed_fault_and_a_readable_picture) {
     options.observers.push_back(
         [&](sim::Trace& trace) { return std::make_unique<reports::EventRecorder>(trace, log); });
     reports::RunSummary summary;
-    summary.verdict = run(plan, options).verdict;
-    const auto events = static_cast<std::int64_t>(log.size());
+    const RunResult result = run(plan, options);
+    summary.verdict = result.verdict;
     if (reports::has_effect(reports::headline_of(summary.verdict)))
-        summary.needed_faults =
-            faults_needed_for(plan, summary.verdict, events, 8 * kEventsOfReruns);
+        summary.needed_faults = faults_needed_for(plan, Reruns(result, {}));
 
     const reports::Story story = reports::make_story(summary, log);
     expect_sentences(story);
@@ -114,8 +113,7 @@ INSTANTIATE_TEST_SUITE_P(Scenarios, LibraryStory, testing::ValuesIn(scenarios_wi
 
 std::optional<std::vector<std::int64_t>> needed_in(const Plan& plan, std::int64_t events_most) {
     const RunResult result = run(plan);
-    return faults_needed_for(plan, result.verdict, static_cast<std::int64_t>(result.stats.events),
-                             events_most);
+    return faults_needed_for(plan, Reruns(result, {.max_events = events_most}));
 }
 
 TEST(NeededFaults, are_the_partition_and_the_crash_but_not_a_fault_of_another_node) {

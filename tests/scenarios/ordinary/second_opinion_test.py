@@ -33,7 +33,7 @@ class SecondOpinion(unittest.TestCase):
                 return done
 
             Path(folder, "s.toml").write_text(scenario)
-            run = assize("run", "s.toml")
+            run = assize("run", "s.toml", "--max-rerun-events=0")
             log = json.loads(assize("log", "out/latest", "--json", "--kind", KINDS).stdout)
             verdict = json.loads(Path(folder, "out/latest/verdict.json").read_text())
         headline = run.stdout.splitlines()[0]

@@ -26,7 +26,7 @@ PROGRAM = Path(sys.argv.pop(1)).resolve()
 # Unsafe settings make anomalies frequent. A history cannot tell a recreated topic from the old one.
 SWARM = ("run swarm --set phases.faults=8s --set features.unsafe_clients=40% "
          "--set features.unsafe_cluster=40% --set features.excessive_faults=30% "
-         "--set features.recreation=0%")
+         "--set features.recreation=0% --max-rerun-events=0")
 
 # A reader also leaves out the records that were lost or deleted, and those of aborted transactions.
 # One replica may have compacted a record that the final read finds on another replica.

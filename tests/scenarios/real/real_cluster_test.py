@@ -75,7 +75,7 @@ class RealClusterTest(unittest.TestCase):
                          "9394cf5a321cf23c171e51a0295a785e104d495d46f89cf7bd20cb7e17edba24")
         self.assertEqual(verdict["clock"], "real")
         self.assertIn(f"--on {self.on} --real-time", verdict["reproduce"])
-        for command in "replay", "shrink", "why", "diff", "timeline":
+        for command in "replay", "shrink", "timeline":
             done = subprocess.run([PROGRAM, command, verdict["folder"], "--allow-jars",
                                    self.folder / "kafka"],
                                   capture_output=True, text=True, check=False)

@@ -18,6 +18,11 @@ void add_run_with(Command& command, PrepareRealRun* prepare) {
                      "fixes all choices of one run)");
     add_plan_options(command, options);
     add_limits(command, options.limits);
+    command
+        .option("--max-rerun-events", "N", options.max_rerun_events,
+                "The budget of the runs that find the needed faults, and of those that test the "
+                "advice (default: 2000000). With 0, no such run is made")
+        ->check(CLI::Range(std::int64_t{0}, std::int64_t{1'000'000'000'000}));
     add_metrics(command, options.metrics);
     command.flag("--check-determinism", options.check_determinism,
                  "Run twice, and fail if any event differs");

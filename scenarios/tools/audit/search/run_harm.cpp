@@ -159,7 +159,7 @@ RunHarm harm_of(const Outcome& outcome, KafkaVersion release) {
         run.bugs.push_back({.caveat = id,
                             .summary = fmt::format("{} (affected releases: {}{})", caveat.summary,
                                                    caveat.versions, doubt),
-                            .workaround = std::string(caveat.workaround),
+                            .workaround = std::string(caveat.workaround_in_words()),
                             .fault = {}});
     }
     if (const auto* unexplained = sim::find_where(outcome.failures, [](const Failure& each) {

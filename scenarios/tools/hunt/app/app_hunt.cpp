@@ -112,10 +112,11 @@ sim::Result<HuntResult, NoHunt> ApplicationHunt::go() {
                                            options_.serve_rest;
     }
     for (const auto& [kind, tried] : kept_) {
-        if (tried.held_alone == 0) continue;
-        result().sessions->notes.insert(fmt::format(
-            "No single fault of the plan violated {}. Sessions tried with each fault: {}",
-            result().kinds[kind].failure.property, tried.held_alone));
+        if (tried.held_with_fewer == 0) continue;
+        result().sessions->notes.insert(
+            fmt::format("The plan did not violate {} without any one of its faults. Sessions tried "
+                        "for each fault: {}",
+                        result().kinds[kind].failure.property, tried.held_with_fewer));
     }
     result().wall_ns = stopwatch_.elapsed_ns();
     result().parts.front().has_ended = true;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "scenarios/experiments/minimise.h"
 #include "scenarios/tools/hunt/app/aimed_faults.h"
 #include "sim/stable_sort.h"
 
@@ -10,37 +11,8 @@ namespace assize::scenarios {
 
 namespace {
 
-/// Returns one plan for each run of `width` consecutive faults. The plan with the shortest faults
-/// comes first, because its sessions finish soonest.
-std::vector<TriedPlan> with_consecutive_faults(const Plan& plan, std::size_t width) {
-    std::vector<TriedPlan> plans;
-    for (std::size_t first = 0; first + width <= plan.faults.size(); ++first) {
-        Plan part = plan;
-        part.faults.erase(part.faults.begin() + static_cast<std::ptrdiff_t>(first + width),
-                          part.faults.end());
-        for (std::size_t i = first; i > 0; --i) remove_from_chain(part, i - 1);
-        plans.push_back({std::move(part)});
-    }
-    sim::stable_sort(plans, std::less(), [](const TriedPlan& each) {
-        sim::Duration sum = sim::Duration::zero();
-        for (const FaultPlan& fault : each.plan.faults)
-            sum += fault.lasts.value_or(each.plan.phases.faults);
-        return sum;
-    });
-    return plans;
-}
-
-std::vector<TriedPlan> with_one_fault_less(const Plan& plan) {
-    std::vector<TriedPlan> plans(plan.faults.size(), {plan});
-    for (std::size_t i = 0; i < plans.size(); ++i) remove_from_chain(plans[i].plan, i);
-    return plans;
-}
-
-/// Returns variants of the plan with shorter faults. The first variant has no faults at all,
-/// because an application can also fail by chance.
 std::vector<TriedPlan> with_shorter_faults(const Plan& plan) {
-    std::vector<TriedPlan> plans{{plan}};
-    plans.front().plan.faults.clear();
+    std::vector<TriedPlan> plans;
     for (const std::int64_t seconds : kFaultSeconds) {
         const auto most = sim::Duration::seconds(seconds);
         Plan shorter = plan;
@@ -55,18 +27,43 @@ std::vector<TriedPlan> with_shorter_faults(const Plan& plan) {
 /// With more faults than this, there are too many candidates to run each of them twice.
 constexpr std::size_t kFewFaults = 3;
 
-enum class FailsIn : bool { kOneSession, kAllSessions };
-
-/// Runs the candidates, and replaces `best` with the first candidate that has the most failures.
-/// Returns false if no candidate failed often enough.
-bool improve_by(std::vector<TriedPlan>& candidates, FailsIn needed, TriedPlan& best,
-                const SessionTrials& trials) {
-    const int tries = best.plan.faults.size() > kFewFaults ? 1 : trials.tries;
-    trials.run(candidates, tries);
-    const auto most = std::ranges::max_element(candidates, {}, &TriedPlan::failed);
-    if (most->failed < (needed == FailsIn::kAllSessions ? tries : 1)) return false;
-    best = std::move(*most);
-    return true;
+/// Minimises the faults of `best`. Returns the number of sessions that each smaller plan has
+/// passed.
+std::int64_t remove_faults(TriedPlan& best, const SessionTrials& trials) {
+    const Plan whole = best.plan;
+    const auto plan_with = [&](const FaultSet& faults) {
+        TriedPlan tried{whole};
+        for (std::size_t i = whole.faults.size(); i-- > 0;) {
+            if (!sim::contains(faults, i)) remove_from_chain(tried.plan, i);
+        }
+        return tried;
+    };
+    std::int64_t passed = trials.tries;
+    const auto try_faults = [&](const std::vector<FaultSet>& sets) {
+        std::vector<Shows> results;
+        // Some time must remain for the last sessions, which confirm that the shrunk plan fails.
+        if (best.plan.faults.size() <= 1 && !trials.has_time(best, 2)) return results;
+        std::vector<TriedPlan> plans = sim::collect<TriedPlan>(sets, plan_with);
+        trials.run(plans, best.plan.faults.size() > kFewFaults ? 1 : trials.tries);
+        const TriedPlan& worst = *std::ranges::max_element(plans, {}, &TriedPlan::failed);
+        for (const TriedPlan& each : plans) {
+            const bool is_chosen = &each == &worst && each.failed > 0;
+            const bool has_passed = each.sessions > 0 && each.failed == 0;
+            results.push_back(is_chosen ? Shows::kYes : has_passed ? Shows::kNo : Shows::kUnknown);
+            if (has_passed) passed = std::min(passed, each.sessions);
+        }
+        if (worst.failed > 0) best = worst;
+        return results;
+    };
+    FaultSet faults = faults_by_time(whole);
+    // A long chain keeps its order, because a fault often needs the one before it. Among a few
+    // faults, the short ones come first, because their sessions finish soonest.
+    if (faults.size() <= kFewFaults) {
+        sim::stable_sort(faults, {}, [&](std::size_t each) {
+            return whole.faults[each].lasts.value_or(whole.phases.faults);
+        });
+    }
+    return minimise_faults(faults, try_faults).is_minimal ? passed : 0;
 }
 
 }  // namespace
@@ -74,32 +71,22 @@ bool improve_by(std::vector<TriedPlan>& candidates, FailsIn needed, TriedPlan& b
 TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials) {
     TriedPlan best = std::move(found);
     const auto& faults = best.plan.faults;
-    for (const std::size_t width : {2U, 3U, 5U}) {
-        if (faults.size() <= std::max(width, kFewFaults)) break;
-        std::vector<TriedPlan> parts = with_consecutive_faults(best.plan, width);
-        improve_by(parts, FailsIn::kOneSession, best, trials);
+    std::int64_t passed = remove_faults(best, trials);
+    if (const std::size_t count = faults.size();
+        count > 1 && trials.tries > 1 && trials.has_time(best, 3)) {
+        const std::int64_t more = remove_faults(best, trials);
+        passed = faults.size() == count ? passed + more : more;
     }
-    std::vector<TriedPlan> singles = with_consecutive_faults(best.plan, 1);
-    if (faults.size() > 1) improve_by(singles, FailsIn::kOneSession, best, trials);
-    // Each of the following steps runs only if enough time remains for the last sessions, which
-    // confirm that the shrunk plan fails.
-    if (faults.size() > 1 && trials.tries > 1 && trials.has_time(best, 3)) {
-        improve_by(singles, FailsIn::kOneSession, best, trials);
-    }
-    while (faults.size() > 2 && trials.has_time(best, 2)) {
-        std::vector<TriedPlan> fewer = with_one_fault_less(best.plan);
-        if (!improve_by(fewer, FailsIn::kOneSession, best, trials)) break;
-    }
-    if (!faults.empty() && trials.has_time(best, 2)) {
-        std::vector<TriedPlan> shorter = with_shorter_faults(best.plan);
-        improve_by(shorter, FailsIn::kAllSessions, best, trials);
+    std::vector<TriedPlan> shorter = with_shorter_faults(best.plan);
+    if (!shorter.empty() && trials.has_time(best, 2)) {
+        trials.run(shorter, trials.tries);
+        if (const auto* plan = sim::find_by(shorter, trials.tries, &TriedPlan::failed))
+            best = *plan;
     }
     std::vector<TriedPlan> last{{.plan = best.plan, .example = best.example}};
     trials.run(last, trials.confirmations);
     if (last.front().sessions > 0) best = std::move(last.front());
-    if (faults.size() > 1) {
-        best.held_alone = std::ranges::min_element(singles, {}, &TriedPlan::sessions)->sessions;
-    }
+    if (faults.size() > 1) best.held_with_fewer = passed;
     return best;
 }
 

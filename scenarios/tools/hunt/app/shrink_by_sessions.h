@@ -16,9 +16,9 @@ struct TriedPlan {
     std::int64_t sessions = 0;
     std::int64_t failed = 0;  // The number of sessions that had the failure that is being shrunk.
     std::shared_ptr<HuntedSession> example = {};  // One of the failed sessions.
-    /// The evidence that the failure needs more than one fault. Each fault was also tried alone,
-    /// and passed in at least this many sessions. The value is 0 if there is no such evidence.
-    std::int64_t held_alone = 0;
+    /// The evidence that the failure needs several faults. Without any one of them, the plan passed
+    /// in at least this many sessions. The value is 0 if there is no such evidence.
+    std::int64_t held_with_fewer = 0;
 };
 
 inline constexpr int kConfirmingSessions = 10;
@@ -41,8 +41,7 @@ struct SessionTrials {
 ///
 /// A real application is not deterministic, so each candidate runs in several sessions. A candidate
 /// with fewer faults is accepted if any session fails. A candidate with shorter faults is accepted
-/// only if all sessions fail. Candidates with a single fault get a second round if there is time.
-/// A long chain is first reduced to a few consecutive faults, with one session for each candidate.
+/// only if all sessions fail. If several faults remain, they get a second round if there is time.
 TriedPlan shrink_by_sessions(TriedPlan found, const SessionTrials& trials);
 
 }  // namespace assize::scenarios

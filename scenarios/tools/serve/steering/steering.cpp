@@ -195,12 +195,18 @@ bool Steering::takes_run(const sim::Event&) {
 // --- The clock and the scenario.
 
 SteeringAnswer Steering::clock() const {
-    return SteeringAnswer::ok({{"speed", source_.pace().speed},
-                               {"paused", source_.pace().is_paused},
-                               {"now_ns", world().simulation().now().since_origin().nanoseconds()},
-                               {"scenario", world().plan().scenario},
-                               {"seed", std::to_string(world().plan().seed)},
-                               {"resets", resets_}});
+    return SteeringAnswer::ok(
+        {{"speed", source_.pace().speed},
+         {"paused", source_.pace().is_paused},
+         {"now_ns", world().simulation().now().since_origin().nanoseconds()},
+         {"time_zero_ns",
+          world()
+              .time_zero.value_or(world().simulation().now() + world().plan().phases.warm_up)
+              .since_origin()
+              .nanoseconds()},
+         {"scenario", world().plan().scenario},
+         {"seed", std::to_string(world().plan().seed)},
+         {"resets", resets_}});
 }
 
 SteeringAnswer Steering::set_clock(const Json& request) {

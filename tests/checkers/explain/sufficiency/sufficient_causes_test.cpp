@@ -229,13 +229,12 @@ TEST(StallsExplained, nothing_is_checked_with_real_clients_or_a_slow_network) {
     }
 }
 
-TEST(StallsExplained, the_cause_of_an_outage_names_a_timeout_that_is_long_enough) {
+TEST(StallsExplained, a_fault_at_the_same_time_is_not_given_as_the_cause) {
     CalmTrial trial;
     trial.fault("crash", "broker-3");
     trial.stall_write(9_s);
     EXPECT_EQ(trial.finish().run_impact.longest_write_outage.value().cause,
-              "the wait occurred during the crash of broker-3; the recovery took 9000 ms, which "
-              "timeouts such as broker.session.timeout.ms=9000 allow");
+              "the cause of the wait is not known");
 }
 
 TEST(ErrorsExplained, a_crash_of_a_broker_does_not_fence_a_producer) {

@@ -7,7 +7,6 @@
 #include "scenarios/batch/workers/workers.h"
 #include "scenarios/generate/swarm/swarm.h"
 #include "scenarios/run/branch.h"
-#include "scenarios/tools/inspect/explanation.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {
@@ -46,7 +45,7 @@ TEST(ForkedRun, with_another_future_has_the_trace_of_a_run_from_the_beginning) {
     std::vector<Plan> plans;
     for (const sim::Duration at : {0_ms, 3333_ms, 1000_s}) {  // The last is after the end.
         for (std::uint64_t seed = 1; seed <= 3; ++seed) {
-            plans.push_back(with_future(draw_plan(2), sim::Instant::origin() + at, seed));
+            plans.emplace_back(draw_plan(2)).reseed = ReseedPlan{.at = at, .seed = seed};
         }
     }
     EXPECT_TRUE(can_branch(plans[3], plans[4]));

@@ -1,0 +1,140 @@
+#include <algorithm>
+#include <optional>
+
+#include "checkers/verdict.h"
+
+namespace assize::checkers {
+
+namespace {
+
+EffectKind effect_of_impact(Impact impact) {
+    using enum EffectKind;
+    switch (impact) {
+        case Impact::kLost: return kLost;
+        case Impact::kTorn: return kTorn;
+        case Impact::kSkipped: return kSkipped;
+        case Impact::kRepeated: return kRepeated;
+        case Impact::kWrong: return kWrong;
+        case Impact::kReordered: return kReordered;
+        case Impact::kStuck: return kStuck;
+        case Impact::kRefused: return kRejected;
+        case Impact::kUnstable: return kUnstable;
+        case Impact::kStale: break;
+    }
+    return kStale;
+}
+
+/// Returns the effects in the first line of a report.
+std::vector<EffectKind> leading_effects(const Verdict& verdict, const EffectSizes& sizes) {
+    const Lead lead = lead_of(verdict);
+    const bool is_of_service =
+        lead.limit || lead.is_disruption() || lead.kind == Lead::Kind::kOutage;
+    if (!is_of_service && lead.impact) return {effect_of_impact(lead.impact->impact)};
+    if (lead.limit) return {EffectKind::kExceededLimits};
+    std::vector<EffectKind> kinds;
+    for (const EffectKind kind : kEffectKinds) {
+        if (is_of_service && kind >= EffectKind::kRestartLoops && is_problem(kind, sizes))
+            kinds.push_back(kind);
+    }
+    if (kinds.size() > 1) std::erase(kinds, EffectKind::kAbandonedSends);
+    return kinds;
+}
+
+bool has_same_violation(const PropertyVerdict& property, const Verdict& other) {
+    constexpr sim::Duration kTolerance = sim::Duration::seconds(2);
+    const PropertyVerdict* again = other.find(property.name);
+    if (!again || again->status != property.status || again->caveat != property.caveat)
+        return false;
+    return property.began - kTolerance <= again->began &&
+           again->began <= property.began + kTolerance;
+}
+
+bool is_about_as_large(EffectKind kind, std::int64_t size, std::int64_t original) {
+    constexpr std::int64_t kByChance = 2;
+    return !is_clearly_smaller(kind, size, original) || (size > 0 && original - size <= kByChance);
+}
+
+bool has_same_wait(const ClientOutage& wait, const Verdict& other) {
+    return std::ranges::any_of(other.waits, [&](const ClientOutage& each) {
+        const auto is_named = [&](const std::string& name) {
+            return sim::contains(each.processes, name);
+        };
+        return each.activity == wait.activity && std::ranges::all_of(wait.processes, is_named) &&
+               overlap(each.span, wait.span) * 8 >= std::max(each.length(), wait.length()) * 7;
+    });
+}
+
+}  // namespace
+
+EffectSizes measure_effects(const Verdict& verdict) {
+    using enum EffectKind;
+    const RunImpact& impact = verdict.run_impact;
+    EffectSizes sizes;
+    // A record can be in several totals, for example once for each group that has repeated it.
+    for (const ImpactTotal& each : impact.impacts) {
+        std::int64_t& size = sizes[effect_of_impact(each.impact)];
+        size = std::max(size, each.records);
+    }
+    for (const PropertyVerdict& each : verdict.properties)
+        sizes[kViolations] += each.has_violation() && each.promise == Promise::kPromised;
+    sizes[kRestartLoops] =
+        std::ssize(impact.restarting_nodes) + std::ssize(impact.restarting_consumers);
+    sizes[kStoppedClients] = std::ssize(impact.stopped_clients);
+    for (const FailedSends& each : impact.failed)
+        sizes[each.error == "CLIENT_CRASHED" ? kAbandonedSends : kFailedSends] += each.records;
+    for (const ClientError& each : impact.client_errors) {
+        if (each.kind != ClientErrorKind::kAborted) continue;
+        sizes[kFailedSends] -= each.times;
+        sizes[kAbandonedSends] += each.times;
+    }
+    if (const auto& wait = impact.longest_write_outage)
+        sizes[kWriteOutageMs] = sim::whole_ms(wait->length());
+    if (const auto& wait = impact.longest_read_outage)
+        sizes[kReadOutageMs] = sim::whole_ms(wait->length());
+    for (const Lead& each : leads_of(verdict)) {
+        if (each.kind == Lead::Kind::kLag)
+            sizes[kLagMs] = sim::whole_ms(each.reader->longest_delay);
+        sizes[kIdleReaders] += each.kind == Lead::Kind::kIdleReader;
+    }
+    sizes[kExceededLimits] = std::ranges::count_if(verdict.limits, &LimitVerdict::is_exceeded);
+    return sizes;
+}
+
+bool is_problem(EffectKind kind, const EffectSizes& sizes) {
+    const bool may_be_ordinary =
+        is_duration(kind) && kind != EffectKind::kLagMs && sizes[EffectKind::kExceededLimits] == 0;
+    return sizes[kind] > (may_be_ordinary ? sim::whole_ms(kOrdinaryFailover) : 0);
+}
+
+std::vector<EffectKind> problems_of(const Verdict& verdict) {
+    const EffectSizes sizes = measure_effects(verdict);
+    std::vector<EffectKind> kinds = leading_effects(verdict, sizes);
+    for (const EffectKind kind : kEffectKinds) {
+        if (is_problem(kind, sizes) && !sim::contains(kinds, kind)) kinds.push_back(kind);
+    }
+    return kinds;
+}
+
+bool shows_same_effect(const Verdict& verdict, const Verdict& other) {
+    const Lead lead = lead_of(verdict);
+    if (lead.limit) {
+        return std::ranges::any_of(other.limits, [&](const LimitVerdict& each) {
+            return each.is_exceeded() && each.limit.measure == lead.limit->limit.measure &&
+                   *each.observed * 2 >= *lead.limit->observed;
+        });
+    }
+    if (lead.property && !has_same_violation(*lead.property, other)) return false;
+    const RunImpact& impact = verdict.run_impact;
+    const EffectSizes sizes = measure_effects(verdict), again = measure_effects(other);
+    return std::ranges::all_of(leading_effects(verdict, sizes), [&](EffectKind kind) {
+        using enum EffectKind;
+        if (kind == kWriteOutageMs) return has_same_wait(*impact.longest_write_outage, other);
+        if (kind == kReadOutageMs) return has_same_wait(*impact.longest_read_outage, other);
+        if (kind == kFailedSends && !sim::find_by(other.run_impact.failed,
+                                                  impact.failed.front().error, &FailedSends::error))
+            return false;
+        return is_about_as_large(kind, again[kind], sizes[kind]);
+    });
+}
+
+}  // namespace assize::checkers

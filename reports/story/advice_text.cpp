@@ -1,0 +1,265 @@
+#include "reports/story/advice_text.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <span>
+#include <tuple>
+
+#include "checkers/verdict.h"
+#include "reports/trace/timeline.h"
+#include "reports/words/quoting.h"
+#include "reports/words/sentences.h"
+
+namespace assize::reports {
+
+namespace {
+
+struct EffectWords {
+    std::string_view noun;
+    /// For a duration, the words before it. For a count, the word for the things that are counted.
+    std::string_view subject;
+};
+
+/// The rows are in the order of checkers::EffectKind.
+constexpr EffectWords kEffectWords[] = {
+    {"the loss", "lost record"},
+    {"the torn transactions and aborted reads", "torn or aborted result"},
+    {"the skips", "skipped record"},
+    {"the wrong results", "wrong result"},
+    {"the stall", "stuck item"},
+    {"the duplicates", "duplicated record"},
+    {"the reordering", "reordered record"},
+    {"the stale access", "stale permission"},
+    {"the violation", "violated guarantee"},
+    {"the restart loop", "restart loop"},
+    {"the fatal error", "stopped client"},
+    {"the failed sends", "failed send"},
+    {"the rejections", "rejection"},
+    {"the elections", "needless election"},
+    {"the write outage", "writes"},
+    {"the read outage", "reads"},
+    {"the lag", "readers"},
+    {"the idle reader", "idle reader"},
+    {"the exceeded limit", "exceeded limit"},
+    {"the failures of the sends that the application abandoned", "abandoned send"},
+};
+static_assert(std::size(kEffectWords) == checkers::kEffectKinds.size());
+
+const EffectWords& words_of_effect(checkers::EffectKind kind) {
+    return kEffectWords[static_cast<std::size_t>(kind)];
+}
+
+/// Returns a clause such as "writes stop for 10 s instead of 24 s".
+std::string comparison_in_words(checkers::EffectKind kind, std::int64_t before,
+                                std::int64_t after) {
+    if (kind == checkers::EffectKind::kStuck)
+        return after == 0    ? "nothing is stuck"
+               : before == 0 ? "the run gets stuck"
+                             : "the run is still stuck";
+    const auto size = [&](std::int64_t value) {
+        return is_duration(kind) ? short_duration(sim::Duration::milliseconds(value))
+                                 : grouped(value);
+    };
+    const std::string_view subject = words_of_effect(kind).subject;
+    const bool is_same = size(before) == size(after);
+    const std::string_view adverb = is_same ? "still " : before == 0 ? "now " : "";
+    const std::string instead = adverb.empty() ? " instead of " + size(before) : "";
+    if (!is_duration(kind))
+        return fmt::format("there {} {}{}{}", after == 1 ? "is" : "are", adverb,
+                           count_of(after, subject), instead);
+    const bool is_lag = kind == checkers::EffectKind::kLagMs;
+    if (after == 0) return fmt::format("{} no longer {}", subject, is_lag ? "fall behind" : "stop");
+    return fmt::format("{} {}{} {}{}", subject, adverb, is_lag ? "fall behind by" : "stop for",
+                       size(after), instead);
+}
+
+/// Describes each problem that the run has with the fix or without it. The improvements come first.
+std::string result_in_words(const checkers::Advice& advice) {
+    using enum checkers::EffectKind;
+    if (!advice.tested) return kNotTested;
+    const checkers::EffectSizes &before = advice.before, &after = advice.after;
+    std::vector<std::string> better, others;
+    for (const checkers::EffectKind kind : checkers::kEffectKinds) {
+        if (!is_problem(kind, before) && !is_problem(kind, after)) continue;
+        // These two would only repeat an earlier clause.
+        if (kind == kViolations && after[kind] == 0 && !better.empty()) continue;
+        if (kind == kRejected && before[kind] <= before[kFailedSends] &&
+            after[kind] <= after[kFailedSends])
+            continue;
+        const std::int64_t unit = is_duration(kind) ? 1000 : 1;
+        (after[kind] / unit < before[kind] / unit ? better : others)
+            .push_back(comparison_in_words(kind, before[kind], after[kind]));
+    }
+    std::string text = "Tested with this seed: " + listed(better);
+    if (!others.empty()) text += (better.empty() ? "" : ", but ") + listed(others);
+    if (advice.further_seeds == 0) return text + ". No further seed has confirmed this.";
+    return fmt::format("{}. It also helps with {}.", text,
+                       count_of(advice.further_seeds, "further seed"));
+}
+
+std::string change_in_words(const checkers::Advice& advice, const std::vector<std::string>& where) {
+    // These two settings hold lists of addresses, but the advice has only the number of servers. So
+    // we cannot use the usual sentence "Set key=value".
+    if (advice.key == "controller.quorum.voters" || advice.key == "zookeeper.connect") {
+        return fmt::format("Run the quorum on {} nodes instead of {} (see {}).", advice.proposed,
+                           advice.present, advice.key);
+    }
+    if (advice.key.ends_with("bandwidth")) {
+        return fmt::format("Give {} a {} bandwidth of {} (it is {} now).", listed(where),
+                           advice.key == "bandwidth" ? "network" : "disk", advice.proposed,
+                           advice.present);
+    }
+    if (advice.key == "commitSync()")
+        return fmt::format("Call commitSync() after processing in {}.", listed(where));
+    if (advice.key == "sendOffsetsToTransaction()" || advice.key == "ConsumerGroupMetadata")
+        return fmt::format("Use {} in {}.", advice.key, listed(where));
+    if (advice.proposed == advice.where && where.size() > 1)
+        return fmt::format("Give {} their own {}.", listed(where), advice.key);
+    const bool is_general =
+        advice.where == "brokers" || advice.where == "controllers" || advice.where == "cluster";
+    return fmt::format("Set {}={} on {}{} (it is {} now).", advice.key, advice.proposed,
+                       is_general ? "the " : "", listed(where),
+                       advice.present.empty() ? "not set" : advice.present);
+}
+
+/// Equal changes in different places share one sentence.
+bool is_same_change(const checkers::Advice& one, const checkers::Advice& other) {
+    const auto change = [](const checkers::Advice& each) {
+        return std::tuple(each.key, each.proposed == each.where ? "" : each.proposed, each.present);
+    };
+    return change(one) == change(other);
+}
+
+AdviceText fix_in_words(std::span<const checkers::Advice> fix) {
+    std::vector<std::string> sentences, arguments;
+    for (const checkers::Advice& advice : fix) {
+        std::vector<std::string> where;
+        for (const checkers::Advice& each : fix) {
+            if (is_same_change(each, advice) && !sim::contains(where, each.where))
+                where.push_back(each.where);
+        }
+        const auto is_same = [&](const auto& each) { return is_same_change(each, advice); };
+        if (sim::find_where(fix, is_same) == &advice)
+            sentences.push_back(
+                fmt::format("{} Cost: {}.", change_in_words(advice, where), advice.cost));
+    }
+    for (const std::string& each : fix.front().set) arguments.push_back("--set " + for_shell(each));
+    return {fmt::to_string(fmt::join(sentences, " ")), result_in_words(fix.front()),
+            fmt::to_string(fmt::join(arguments, " "))};
+}
+
+void add_fixes(std::vector<AdviceText>& all, const std::vector<checkers::Advice>& advice) {
+    for (auto first = advice.begin(); first != advice.end();) {
+        const auto end = std::find_if(first, advice.end(), [&](const checkers::Advice& each) {
+            return each.set != first->set || (each.set.empty() && each.key != first->key);
+        });
+        all.push_back(fix_in_words({first, end}));
+        first = end;
+    }
+}
+
+void add_known_cause(std::vector<AdviceText>& all, const RunSummary& run,
+                     const checkers::CaveatInfo& caveat) {
+    const auto has_it = [&](const std::vector<checkers::Advice>& advice) {
+        return sim::find_by(advice, caveat.setting.key, &checkers::Advice::key) != nullptr;
+    };
+    // The workaround of a limit is generic, so a fix for this very run replaces it.
+    const bool is_bug = caveat.kind == checkers::CaveatKind::kKafkaBug;
+    const bool is_replaced =
+        has_it(run.verdict.advice) || has_it(run.rejected_advice) ||
+        (!is_bug && std::ranges::any_of(run.verdict.advice, &checkers::Advice::tested));
+    if (!caveat.workaround.empty() && !is_replaced)
+        all.push_back({as_sentence(caveat.workaround), kNotTested});
+    if (!is_bug) return;
+    all.push_back({caveat.fixed_by.empty()
+                       ? "No release of Kafka is known to fix this bug."
+                       : fmt::format("This bug is fixed by {}.", caveat.fixed_by)});
+}
+
+/// Adds the advice that no setting of a scenario can express.
+void add_other_advice(std::vector<AdviceText>& all, const RunSummary& run,
+                      const Headline& headline) {
+    using checkers::ClientErrorKind;
+    const checkers::RunImpact& impact = run.verdict.run_impact;
+    const std::size_t count = all.size();
+    if (!impact.refusals.empty()) {
+        // The fix may end with a command, and the user must not copy a full stop with it.
+        std::string fix = as_sentence(
+            std::ranges::max(impact.refusals, {}, &checkers::AccessRefusal::times).remedy);
+        if (fix.find("kafka-") != fix.npos) fix.pop_back();
+        if (!fix.empty()) all.push_back({fix, kNotTested});
+    }
+    for (const checkers::Obstacle* each : main_obstacles(run.verdict, headline)) {
+        if (!each->fix.empty()) all.push_back({each->fix, kNotTested});
+    }
+    const checkers::CaveatInfo* caveat = headline.about ? headline.about->caveat : nullptr;
+    if (caveat && (all.size() == count || caveat->kind == checkers::CaveatKind::kKafkaBug))
+        add_known_cause(all, run, *caveat);
+    constexpr std::pair<ClientErrorKind, std::string_view> kAdviceForErrors[] = {
+        {ClientErrorKind::kAborted,
+         "Kafka reports such sends as failed by design. If {} must not see these errors, call "
+         "flush() before it aborts."},
+        {ClientErrorKind::kReplaced,
+         "If {} is meant to continue, give the newer producer its own transactional.id."}};
+    for (const auto& [kind, words] : kAdviceForErrors) {
+        const auto* error = sim::find_by(impact.client_errors, kind, &checkers::ClientError::kind);
+        if (error && headline.is_about_service)
+            all.push_back({fmt::format(fmt::runtime(words), error->client), kNotTested});
+    }
+}
+
+/// Says so if no setting reduces the main problem.
+void add_lack_of_fix(std::vector<AdviceText>& all, const RunSummary& run,
+                     const Headline& headline) {
+    const std::vector<checkers::EffectKind> problems = problems_of(run.verdict);
+    if (problems.empty() || !has_effect(headline)) return;
+    const checkers::EffectKind main = problems.front();
+    const auto may_help = [&](const checkers::Advice& each) {
+        return !each.tested || is_clearly_smaller(main, each.after[main], each.before[main]);
+    };
+    if (std::ranges::any_of(run.verdict.advice, may_help)) return;
+    std::vector<std::string> keys;
+    for (const checkers::Advice& each : run.rejected_advice) {
+        if (!sim::contains(keys, each.key)) keys.push_back(each.key);
+    }
+    const std::string_view noun = words_of_effect(main).noun;
+    if (!keys.empty()) {
+        all.push_back({fmt::format(
+            "No setting helped against {} without causing something worse. Assize tried {}.", noun,
+            listed(keys))});
+    } else if (!run.verdict.clients && (all.empty() || !run.verdict.advice.empty())) {
+        all.push_back({fmt::format("Assize knows no setting that helps against {}.", noun)});
+    }
+}
+
+}  // namespace
+
+std::vector<AdviceText> advice_in_words(const RunSummary& run, const Headline& headline) {
+    std::vector<AdviceText> all;
+    add_fixes(all, run.verdict.advice);
+    add_other_advice(all, run, headline);
+    const bool is_redelivery =
+        headline.impact && headline.impact->impact == checkers::Impact::kRepeated &&
+        headline.about && !headline.about->caveat &&
+        headline.about->promise != checkers::Promise::kPromised &&
+        sim::find_by(run.verdict.groups, headline.impact->group, &checkers::GroupSummary::group);
+    if (is_redelivery) {
+        all.push_back(
+            {"No setting prevents all such duplicates. Make the processing idempotent, or "
+             "write its results and the offsets in one transaction."});
+    }
+    add_lack_of_fix(all, run, headline);
+    return all;
+}
+
+void add_advice(Document& document, const std::vector<AdviceText>& advice) {
+    for (const AdviceText& each : advice) {
+        document.paragraph(each.change);
+        document.paragraph(each.result);
+        if (!each.arguments.empty()) document.code("", each.arguments);
+    }
+}
+
+}  // namespace assize::reports

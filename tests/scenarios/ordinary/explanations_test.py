@@ -1,0 +1,237 @@
+#!/usr/bin/env python3
+"""The causes, the needed faults and the advice of ordinary scenarios are true.
+
+    explanations_test.py PROGRAM
+
+$ASSIZE_SEED is the first seed of the long check, and $ASSIZE_SEEDS is the number of its seeds.
+"""
+
+import json
+import re
+import shlex
+import subprocess
+import sys
+import tempfile
+import unittest
+from pathlib import Path
+
+from generated_scenarios import scenario_of
+from opinions import seeds_of_long_check
+
+PROGRAM = Path(sys.argv.pop(1)).resolve()
+INPUTS = Path(__file__).with_name("inputs")
+NO_RERUNS = "--max-rerun-events=0"
+HARMLESS_FAULT = """
+[[fault]]
+at = "0s"
+slow_link = { from = "broker-2", to = "broker-3", by = "1ms" }
+for = "12s"
+"""
+
+
+def effects_in(verdict: dict) -> dict:
+    """Returns the main effects of a run from its account, in the units of tested advice."""
+    account = verdict["account"]
+    sizes = {"failed_sends": sum(each["records"] for each in account["failed"])}
+    for harm in "lost", "repeated", "skipped":
+        sizes[harm] = max((each["records"] for each in account["harms"] if each["harm"] == harm),
+                          default=0)
+    for activity in "write", "read":
+        start, end = (account.get(f"longest_{activity}_outage") or {"span_ms": (0, 0)})["span_ms"]
+        sizes[f"{activity}_outage_ms"] = int(round(end - start, 6))
+    return sizes
+
+
+def size_in(sizes: dict, name: str) -> int:
+    """Returns a size from tested advice. The account does not tell abandoned sends apart."""
+    return sizes.get(name, 0) + (sizes.get("abandoned_sends", 0) if name == "failed_sends" else 0)
+
+
+class ExplanationTest(unittest.TestCase):
+    def setUp(self):
+        self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+
+    def assize(self, *arguments) -> str:
+        done = subprocess.run([PROGRAM, *arguments], cwd=self.folder, text=True,
+                              capture_output=True)
+        self.assertIn(done.returncode, (0, 1, 2), done.stderr)
+        return done.stdout
+
+    def explain(self, scenario, *options) -> str:
+        """Runs a scenario, and returns its output without the line breaks."""
+        own = INPUTS / f"{scenario}.toml"
+        self.arguments = own if own.exists() else scenario, *options
+        self.output = self.assize("run", *self.arguments)
+        self.verdict = json.loads((self.folder / "out/latest/verdict.json").read_text())
+        return " ".join(self.output.split())
+
+    def advised(self, member="advice") -> set:
+        return {each["key"] for each in self.verdict.get(member, []) if each["tested"]}
+
+    def assert_advice_gives_its_result(self):
+        printed = [shlex.split(each) for each in re.findall(r"(?m)^ +(--set .*)", self.output)]
+        fixes = {tuple(each["set"]): each for each in self.verdict["advice"] if each["set"]}
+        self.assertEqual([tuple(each[1::2]) for each in printed], list(fixes))
+        for options, fix in zip(printed, fixes.values()):
+            if not fix["tested"]:
+                continue
+            after = json.loads(self.assize("run", *self.arguments, *options, NO_RERUNS, "--json"))
+            for when, verdict in ("before", self.verdict), ("after", after):
+                sizes = effects_in(verdict)
+                self.assertEqual({name: size_in(fix[when], name) for name in sizes}, sizes, options)
+                for name, size in sizes.items():
+                    if name.endswith("_ms") and size > 12_000:
+                        self.assertRegex(" ".join(self.output.split()),
+                                         rf"Tested with this seed: .* {size // 1000} s")
+
+
+class Causes(ExplanationTest):
+    def test_a_harmless_fault_is_no_cause(self):
+        said = self.explain("harmless_slow_link")
+        self.assertIn("consumer-1 waited for a response from broker-1 until "
+                      "request.timeout.ms=30000 had passed, because broker-1 was down", said)
+        self.assertNotRegex(said, "slows|slowdown|all unsynced writes")
+        self.assertEqual(self.advised(), {"request.timeout.ms"})
+
+    def test_a_missing_topic_is_the_cause_and_its_creation_is_not(self):
+        said = self.explain("topic_comes_late")
+        self.assertIn("Topic t did not exist.", said)
+        self.assertIn("got no metadata for the topic", said)
+        self.assertNotIn("without the faults", said)
+
+    def test_a_failed_send_names_the_timeout_that_ended_it(self):
+        said = self.explain("all_brokers_stop")
+        self.assertIn("Set max.block.ms=120000", said)
+        self.assertNotIn("delivery.timeout.ms", said)
+
+    def test_a_timeout_of_a_transaction_is_a_step_and_an_unneeded_shutdown_is_not(self):
+        said = self.explain("producer_cut_off")
+        self.assertIn("aborts the transaction of x at its timeout", said)
+        self.assertIn("had aborted the transaction after transaction.timeout.ms=60000", said)
+        self.assertNotRegex(said, "marker was late|, or a |ISR|fences")
+
+    def test_a_saturated_resource_is_named(self):
+        said = self.explain("narrow_link")
+        self.assertIn("The network interface of producer-1 was saturated at 20KB/s.", said)
+        self.assertIn("bandwidth", self.advised())
+        said = self.explain("narrow_link", NO_RERUNS, "--set=producer.0.config.buffer.memory=20000",
+                            "--set=producer.0.config.max.block.ms=100")
+        self.assertIn("buffer.memory=20000 was full", said)
+        said = self.explain("narrow_link", NO_RERUNS, "--set=producer.0.host.bandwidth=1MB/s",
+                            "--set=topic.0.config.flush.messages=1",
+                            "--set=cluster.nodes.broker-1.disk.bandwidth=20KB/s")
+        self.assertIn("disk of broker-1 was saturated", said)
+
+    def test_a_new_coordinator_starts_a_session_again(self):
+        said = self.explain("coordinator_moves")
+        self.assertRegex(said, r"started again when broker-\d became the coordinator")
+        self.assertIn("session.timeout.ms", self.advised())
+
+    def test_a_step_about_the_isr_changes_the_isr(self):
+        said = self.explain("two_followers_away")
+        self.assertEqual(re.findall(r"The ISR of t-0 changes to ([^.]*)", said),
+                         ["broker-1", "broker-1 and broker-2"])
+        self.assertIn("broker.session.timeout.ms", self.advised("rejected_advice"))
+
+    def test_a_member_that_fails_before_its_first_assignment_is_named(self):
+        said = self.explain("member_fails_early", NO_RERUNS)
+        self.assertIn("because consumer-1 was down (crashed), and the group waited", said)
+
+    def test_a_long_attempt_to_connect_is_named_although_it_is_refused(self):
+        (self.folder / "s.toml").write_text(scenario_of(27))
+        self.assertIn("for a connection to broker-3", self.explain("s.toml", NO_RERUNS))
+
+    def test_a_lag_names_the_time_of_processing(self):
+        self.assertIn("on processing other records", self.explain("slow_group", NO_RERUNS))
+
+    def test_the_setting_of_a_node_is_named_and_changed(self):
+        self.assertIn("only after broker.session.timeout.ms=20000", self.explain("long_session"))
+        self.assertIn("broker.session.timeout.ms", self.advised())
+
+
+class NeededFaults(ExplanationTest):
+    def test_another_loss_is_not_the_same_effect(self):
+        self.explain("another_loss", "--max-rerun-events=100000")
+        self.assertEqual(self.verdict["needed_faults"], [0])
+
+    def test_one_of_two_equal_faults_is_needed(self):
+        self.explain("two_cuts")
+        self.assertEqual(self.verdict["needed_faults"], [0, 2])
+
+    def test_the_removed_commands_name_their_replacements(self):
+        for command, replacement in ("why", "assize run"), ("diff", "assize replay"):
+            done = subprocess.run([PROGRAM, command, "out/latest"], text=True, capture_output=True)
+            self.assertEqual(done.returncode, 64)
+            self.assertIn(replacement, done.stderr)
+
+
+class Advice(ExplanationTest):
+    def test_useless_advice_is_dropped(self):
+        said = self.explain("leader_pauses")
+        self.assertIn("Tested with this seed: writes stop for 10 s instead of 24 s.", said)
+        self.assertNotIn("Set broker.session.timeout.ms", said)
+        self.assert_advice_gives_its_result()
+
+    def test_changes_are_combined_if_one_is_not_enough(self):
+        self.explain("two_of_three_down", "--seed=3")
+        self.assertLessEqual({"controller.quorum.voters", "replication.factor"}, self.advised())
+        self.assert_advice_gives_its_result()
+
+    def test_advice_beyond_the_budget_is_marked(self):
+        self.assertIn("This advice was not tested.", self.explain("leader_pauses", NO_RERUNS))
+        self.assertEqual(self.advised(), set())
+
+    def test_a_bug_of_kafka_names_its_fix(self):
+        said = self.explain("late_end_txn_v1", NO_RERUNS)
+        self.assertIn("is fixed by transaction.version=2 with clients of Kafka 4.0", said)
+
+    def check_generated(self, seeds: range):
+        affected = helped = 0
+        for seed in seeds:
+            with self.subTest(f"tests/scenarios/ordinary/generated_scenarios.py {seed}"):
+                text = scenario_of(seed)
+                (self.folder / "s.toml").write_text(text + HARMLESS_FAULT)
+                said = self.explain("s.toml")
+                self.assertNotIn(text.count("[[fault]]"), self.verdict.get("needed_faults", []))
+                if not said.startswith(("PASSED", "UNDECIDED")):
+                    self.assertNotRegex(said, "by 1 ?ms")
+                self.assert_advice_gives_its_result()
+                problems = [name for name, size in effects_in(self.verdict).items()
+                            if name != "skipped" and size > (12_000 if "_ms" in name else 0)]
+                helps = any(size_in(each["after"], name) <= 0.8 * size_in(each["before"], name)
+                            for each in self.verdict["advice"] if each["tested"]
+                            for name in problems)
+                print(seed, problems, helps, self.output.splitlines()[0], flush=True)
+                if problems and not self.advised():
+                    self.assertRegex(said, "[Nn]o setting|was not tested")
+                affected += bool(problems)
+                helped += helps
+        print(f"Tested advice reduces the effect in {helped} of {affected} scenarios.")
+
+    def test_many_generated_scenarios(self):
+        self.check_generated(seeds_of_long_check(1, 30))
+
+
+class Pictures(ExplanationTest):
+    def picture(self) -> str:
+        return (self.folder / "out/latest/timeline.svg").read_text()
+
+    def test_a_replaced_leader_is_shown_with_all_that_it_loses(self):
+        self.explain("isolated_leader", NO_RERUNS)
+        for words in "still acts as leader", ">19 to 167<":
+            self.assertIn(words, self.picture())
+
+    def test_a_lag_and_a_stall_have_a_plot(self):
+        for name, legend in ("slow_group", "has not reached yet"), ("leader_pauses", "no result"):
+            self.explain(name, NO_RERUNS)
+            self.assertIn(legend, self.picture())
+
+    def test_the_event_log_has_the_clock_of_the_steps(self):
+        self.assertIn("1 2.000 s broker-1", self.explain("leader_pauses", NO_RERUNS))
+        log = self.assize("log", "out/latest", "--from=-2s", "--to=2s", "--kind",
+                          "phase_began,fault_began")
+        self.assertEqual(re.findall(r"(?m)^ *(-?\d+)\.000 ", log), ["-2000", "0", "2000"])
+
+
+if __name__ == "__main__":
+    unittest.main()

@@ -10,6 +10,7 @@
 #include "model/config/key_text.h"
 #include "model/config/parse.h"
 #include "model/config/ranges.h"
+#include "model/config/release.h"
 #include "model/metadata/replica_placer.h"
 #include "model/metadata/topic_name.h"
 

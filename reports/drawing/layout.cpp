@@ -158,7 +158,8 @@ std::int32_t paint_header(const Timeline& timeline, std::int32_t width, Picture&
         wrapped(clean(timeline.title), kTitleText, FontWeight::kBold, room, 3), {kMargin, y},
         {.size = kTitleText, .weight = FontWeight::kBold, .colour = kInk}, "title", picture);
     std::string about = timeline.about.empty() ? "" : "Events about " + timeline.about + ". ";
-    about += "Times count from the start of the run. @41 means offset 41.";
+    about += fmt::format("Times count from the start of the {}. @41 means offset 41.",
+                         timeline.time_zero == sim::Instant::origin() ? "run" : "faults phase");
     if (timeline.pages > 1) about += fmt::format(" Page {} of {}.", timeline.page, timeline.pages);
     y += paint_lines(wrapped(clean(about), kNoteText, FontWeight::kRegular, room, 2), {kMargin, y},
                      {.size = kNoteText, .colour = kGreyText}, "about", picture);

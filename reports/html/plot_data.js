@@ -62,13 +62,18 @@ function stepRows(changes, columns, initial) {
   });
 }
 
-// Returns the size of the ISR of each partition, by the decisions of the controllers.
+// Returns the size of the smallest ISR of each topic. A topic can have more partitions than a legend
+// has colors.
 function isrRows(events) {
   const names = [];
+  const sizes = [];  // By topic, and then by partition.
   const changes = events.ofKind("partition_changed").map((index) => {
-    const name = `${events.field(index, "topic")}-${events.field(index, "partition")}`;
+    const name = events.field(index, "topic");
     if (!names.includes(name)) names.push(name);
-    return [events.time[index], names.indexOf(name), events.field(index, "isr").length];
+    const line = names.indexOf(name);
+    sizes[line] ??= new Map();
+    sizes[line].set(events.field(index, "partition"), events.field(index, "isr").length);
+    return [events.time[index], line, Math.min(...sizes[line].values())];
   });
   if (changes.length) changes.push([events.time[events.size - 1], ...changes.at(-1).slice(1)]);
   return {names, rows: stepRows(changes, names.length, null)};

@@ -33,7 +33,7 @@ function showPlots(run, events, faults, describer) {
      {colors: ["group-text", "leader", "bad", "in-sync", "good"].map(color), stepPlot: true}],
     ["Records between last stable offset and high watermark", stable.rows, stable.names,
      {colors: hues, stepPlot: true}],
-    ["Replicas in sync", isr.rows, isr.names,
+    ["Replicas in the smallest ISR of each topic", isr.rows, isr.names,
      {colors: hues, stepPlot: true, valueRange: [0, null], strokeWidth: 1.6}],
   ];
   const end = seconds(events.time[events.size - 1] ?? 0);

@@ -161,6 +161,7 @@ std::string live_verdict_json(RunSummary run, const checkers::VerdictSoFar& so_f
                               std::int64_t checked_ns, int exit_code, const EventLog& story) {
     run.verdict = so_far.verdict;
     run.exit_code.reset();
+    run.completed = false;
     ordered_json report = summary_data(run, story, Describer(story));
     adapt_headline(report["headline"], run.verdict);
     ordered_json awaiting = ordered_json::array();

@@ -214,7 +214,8 @@ void add_other_advice(std::vector<AdviceText>& all, const RunSummary& run,
 void add_lack_of_fix(std::vector<AdviceText>& all, const RunSummary& run,
                      const Headline& headline) {
     const std::vector<checkers::EffectKind> problems = problems_of(run.verdict);
-    if (problems.empty() || !has_effect(headline)) return;
+    // Only the verdict of a complete run has all candidates for advice.
+    if (problems.empty() || !has_effect(headline) || !run.completed) return;
     const checkers::EffectKind main = problems.front();
     const auto may_help = [&](const checkers::Advice& each) {
         return !each.tested || is_clearly_smaller(main, each.after[main], each.before[main]);

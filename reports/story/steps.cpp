@@ -413,8 +413,20 @@ private:
                 by_number[each.number] = &each;
         }
         std::vector<const Fault*> faults;
-        for (const auto& [number, fault] : by_number) faults.push_back(fault);
+        for (const auto& [number, fault] : by_number) {
+            if (const Fault* earlier = stop_that_continues_with(*fault)) faults.push_back(earlier);
+            faults.push_back(fault);
+        }
         return faults;
+    }
+
+    /// A needed crash may find its target down already. In this run, the earlier fault has then
+    /// stopped the process, so the story is incomplete without it. Returns null if there is none.
+    const Fault* stop_that_continues_with(const Fault& fault) const {
+        return sim::find_where(events_.faults, [&](const Fault& each) {
+            return fault.stops_targets && each.stops_targets && each.targets == fault.targets &&
+                   each.began < fault.began && each.ended.value_or(fault.began) >= fault.began;
+        });
     }
 
     /// Returns a sentence about the records that existed only on the broker that the fault stopped.

@@ -87,8 +87,9 @@ ExitCode print_log(const SavedRun& run, const reports::EventFilter& filter, bool
     if (as_json) fmt::print("{{\"events\":[");
     if (!run.log.outline()) print_matching(run.log, interest, std::nullopt, as_json, separator);
     while (run.log.outline()) {
-        const auto part = read_events(run.log.origin(), {}, interest);
+        auto part = read_events(run.log.origin(), {}, interest);
         if (!part) return print_error(ExitCode::kBadInput, part.error());
+        part->log.set_time_zero(run.log.time_zero());
         print_matching(part->log, interest, part->filtered_until, as_json, separator);
         if (!part->filtered_until) break;
         interest.after = *part->filtered_until;

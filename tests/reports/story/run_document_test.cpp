@@ -84,6 +84,12 @@ TEST(RunDocument, a_pass_has_no_advice_and_no_sentence_about_the_exit_code) {
     EXPECT_THAT(text, Not(HasSubstr("How to prevent it")));
 }
 
+TEST(RunDocument, an_incomplete_run_does_not_claim_that_no_setting_helps) {
+    RunSummary run = losing_run();
+    run.completed = false;
+    EXPECT_THAT(output_of(run), Not(HasSubstr("no setting")));
+}
+
 TEST(RunDocument, details_are_only_shown_on_request) {
     const std::string details =
         output_of(losing_run(), losing_events(), {.level = Document::Level::kDetail});

@@ -173,6 +173,14 @@ class Advice(ExplanationTest):
         self.assert_advice_gives_its_result()
 
     def test_changes_are_combined_if_one_is_not_enough(self):
+        self.explain("one_replica_one_controller")
+        first, second = self.verdict["advice"][:2]
+        self.assertEqual(first["set"], second["set"])
+        self.assertEqual({first["key"], second["key"]},
+                         {"controller.quorum.voters", "replication.factor"})
+        self.assert_advice_gives_its_result()
+
+    def test_combined_nodes_grow_together(self):
         self.explain("two_of_three_down", "--seed=3")
         self.assertLessEqual({"controller.quorum.voters", "replication.factor"}, self.advised())
         self.assert_advice_gives_its_result()
@@ -231,6 +239,8 @@ class Pictures(ExplanationTest):
         log = self.assize("log", "out/latest", "--from=-2s", "--to=2s", "--kind",
                           "phase_began,fault_began")
         self.assertEqual(re.findall(r"(?m)^ *(-?\d+)\.000 ", log), ["-2000", "0", "2000"])
+        self.assize("timeline", "out/latest", "--slice=t-0", "--from=2s", "--to=3s", "-o", "a.svg")
+        self.assertIn("from the start of the faults phase", (self.folder / "a.svg").read_text())
 
 
 if __name__ == "__main__":

@@ -189,6 +189,7 @@ void CheckerSet::add_checkers() {
     causes_.add_to(router_);
     router_.add(ledger_);
     router_.add(impact_collector_);
+    router_.add(impact_collector_.replaced_leaders());
     sufficient_causes_ = std::make_unique<SufficientCauses>(impact_collector_.evidence(run_));
     sufficient_causes_->add_to(router_);
     add(std::make_unique<AckedSurvives>(trace_, ledger_, run_.partition_history()));
@@ -240,8 +241,23 @@ void CheckerSet::add_checkers() {
 }
 
 void CheckerSet::on_event(const sim::Event& event) {
-    if (setup_.sees_nodes ? white_box_.is_superseded(event) : is_inside_node(event, run_)) return;
-    router_.on_event(event);
+    if (!setup_.sees_nodes && is_inside_node(event, run_)) return on_logged(event);
+    if (!setup_.sees_nodes || !white_box_.is_superseded(event)) router_.on_event(event);
+}
+
+/// Takes the events that a real node writes to its log. They explain a violation or a wait, but no
+/// checker gets them, because a log is incomplete.
+void CheckerSet::on_logged(const sim::Event& event) {
+    const auto* removed = event.as<model::GroupMemberRemoved>();
+    const auto* changed = event.as<model::TransactionStateChanged>();
+    if (event.as<model::BecameLeader>() || event.as<model::LogTruncated>())
+        white_box_.history().partitions.add_to_lists(event);
+    if (event.as<model::BecameLeader>() || event.as<model::BecameFollower>())
+        impact_collector_.replaced_leaders().on_event(event);
+    if (event.as<model::CoordinatorLoaded>() ||
+        (removed && removed->reason == model::MemberRemoval::kSessionExpired) ||
+        (changed && changed->reason == model::kTransactionTimeoutReason))
+        impact_collector_.on_event(event);
 }
 
 void CheckerSet::on_violation(Property property, const Violation& violation) {
@@ -362,7 +378,7 @@ void CheckerSet::count(Verdict& verdict, const Decision& decision, OutsideEviden
     verdict.groups = groups_.summaries(run_, promise_of);
     verdict.pipelines = summaries_of_pipelines(groups_, run_, promise_of);
     verdict.readers =
-        reader_accounts(run_, impact_collector_.evidence(run_).times, groups_,
+        reader_accounts(impact_collector_.evidence(run_), groups_,
                         verdict.clients ? verdict.clients->groups : std::vector<RealGroup>());
     std::ranges::move(outside.readers, std::back_inserter(verdict.readers));
     for (PropertyVerdict& each : verdict.properties) {

@@ -89,6 +89,7 @@ public:
 
 private:
     void add_checkers();
+    void on_logged(const sim::Event& event);
     /// Adds a checker that receives events during the run.
     template <class Checker>
     void add(std::unique_ptr<Checker> checker);

@@ -111,6 +111,13 @@ PropertyVerdict Decision::verdict_on(const Findings& findings) const {
         if (worst && judged.severity == worst->severity) return;
         worst = std::move(judged);
         worst->describe = violation.describe;
+        verdict.acks = violation.acks;
+        if (worst->severity != Severity::kNotPromised || violation.anomaly != Anomaly::kLostWrite)
+            return;
+        // A weak setting must not hide a fault against which no setting protects.
+        const Occurrence* other = attribution_.cause_of(violation);
+        if (other && other->caveat->kind == CaveatKind::kOutsideFaultModel)
+            worst->guarantee.reason += ". In addition, " + other->cause.text;
     });
     std::ranges::sort(verdict.caveats, {}, &CaveatInfo::id);
     if (worst && (worst->guarantee.is_promised() || !findings.reports_doubts_first)) {

@@ -93,7 +93,8 @@ EffectSizes measure_effects(const Verdict& verdict) {
         sizes[kReadOutageMs] = sim::whole_ms(wait->length());
     for (const Lead& each : leads_of(verdict)) {
         if (each.kind == Lead::Kind::kLag)
-            sizes[kLagMs] = sim::whole_ms(each.reader->longest_delay);
+            sizes[kLagMs] =
+                sim::whole_ms(std::max(each.reader->longest_delay, each.reader->pending_for));
         sizes[kIdleReaders] += each.kind == Lead::Kind::kIdleReader;
     }
     sizes[kExceededLimits] = std::ranges::count_if(verdict.limits, &LimitVerdict::is_exceeded);

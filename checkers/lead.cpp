@@ -109,7 +109,7 @@ Found blocked_consumer(const Verdict& verdict) {
         if (lead.property && lead.property == verdict.find(Property::kConsumersCatchUp))
             return lead.property->caveat && !lead.property->caveat->is_open();
         return is_behind && lead.impact->impact == Impact::kRefused &&
-               lead.impact->what == "consumers";
+               lead.impact->unit == ImpactUnit::kConsumers;
     });
 }
 

@@ -89,6 +89,17 @@ bool is_open(const Verdict& verdict, const PropertyVerdict& property) {
            property.name == to_string(Property::kAckedSurvives);
 }
 
+std::string undecided_check(const Verdict& verdict) {
+    if (!verdict.unknowns.empty()) return {};
+    for (const PropertyVerdict& each : verdict.properties) {
+        if (is_open(verdict, each)) return each.name;
+    }
+    for (const LimitVerdict& each : verdict.limits) {
+        if (!each.observed) return std::string(to_string(each.limit.measure));
+    }
+    return {};
+}
+
 std::string why_undecided(const Verdict& verdict) {
     if (!verdict.unknowns.empty()) return verdict.unknowns.front();
     for (const PropertyVerdict& each : verdict.properties) {

@@ -16,6 +16,7 @@
 #include "checkers/core/run_impact.h"
 #include "checkers/core/service_limit.h"
 #include "sim/enum_names.h"
+#include "sim/sentence.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -76,7 +77,7 @@ ENUM_NAMES(StepKind);
 /// `role` is a label that says why the event matters, for example "another leader".
 struct WitnessStep {
     sim::EventId event;
-    std::string role;
+    sim::Sentence role;
     StepKind kind = StepKind::kOther;
     std::string record = {};
     std::int64_t offset = -1;
@@ -97,18 +98,19 @@ struct SubjectRange {
 struct PropertyVerdict {
     std::string name;  // For example, "durability.acked-survives".
     Promise promise = Promise::kNone;
-    std::string reason;  // A sentence that explains why Kafka does or does not give the guarantee.
+    sim::Sentence
+        reason;  // A sentence that explains why Kafka does or does not give the guarantee.
     Status status = Status::kVacuous;
 
     // If the guarantee is violated or undecided, the next fields describe the first violation or
     // possible violation (the first "case") to the user.
     /// A description of the violation, such as "record p1/41 of orders-0 was acknowledged and then
     /// lost".
-    std::string summary = {};
+    sim::Sentence summary = {};
     /// The expected state, such as "orders-0@41 = p1/41, readable from 2192.880 ms on".
-    std::string expected = {};
+    sim::Sentence expected = {};
     /// The observed state, such as "reader-1 read orders-0 up to 57: nothing at 41".
-    std::string observed = {};
+    sim::Sentence observed = {};
     /// At most seven events that show how the case happened, in chronological order.
     std::vector<WitnessStep> witness = {};
     /// The subjects of the violation, such as ranges of records. They select the events of a
@@ -137,6 +139,8 @@ struct PropertyVerdict {
     std::optional<Responsibility> responsible = std::nullopt;
     /// The approximate time of the first event of the witness. This field is not written to files.
     sim::Instant began = sim::Instant::origin();
+    /// The acks setting, if the first case depends on it. This field is not written to files.
+    std::optional<std::int8_t> acks = std::nullopt;
 
     /// Returns true if the run has a violation of this guarantee. This includes a violation that is
     /// reported as undecided because of its known cause (see CaveatInfo::is_open()).
@@ -154,7 +158,7 @@ ENUM_NAMES(GroupAnomaly);
 struct GroupCause {
     GroupAnomaly anomaly;
     std::int64_t records;  // The number of records that were repeated or skipped for this reason.
-    std::string cause;     // "consumer-2 crashed after it processed orders-0@41..48 and before ..."
+    sim::Sentence cause;   // "consumer-2 crashed after it processed orders-0@41..48 and before ..."
     /// The events that show what happened to the first of the records, in chronological order.
     std::vector<WitnessStep> witness = {};
     /// The kind of cause, such as "crash_before_commit". See docs/reports.md.
@@ -336,6 +340,8 @@ bool is_open(const Verdict& verdict, const PropertyVerdict& property);
 /// Returns the first reason why the run is undecided, or an empty string if there is no such
 /// reason. The function does not check whether the run has also failed.
 std::string why_undecided(const Verdict& verdict);
+/// Returns the name of the guarantee or the limit that why_undecided() is about, if any.
+std::string undecided_check(const Verdict& verdict);
 
 /// The verdict of a run that is still in progress. An operation that is still in flight does not
 /// count as a violation.

@@ -4,6 +4,7 @@
 
 #include "checkers/core/send_value.h"
 #include "checkers/core/witness.h"
+#include "model/facts.h"
 
 namespace assize::checkers::app {
 
@@ -55,7 +56,8 @@ void AppHistory::on_process(const Events& event) {
                                                               : " crashed";
     if (!what || !event.emitter || completed_) return;
     const std::string name(trace_.name(event.emitter->process));
-    if (name.starts_with("app-")) stops_.push_back({{event.at, event.id}, name + what});
+    if (model::role_of_process(name) == model::ProcessRole::kApplication)
+        stops_.push_back({{event.at, event.id}, name + what});
 }
 
 std::uint32_t AppHistory::identity_of(std::string_view producer, std::uint32_t send) const {

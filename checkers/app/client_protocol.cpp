@@ -275,7 +275,7 @@ Responsibility party_by_guarantee(const PropertyVerdict& property, bool has_brea
         row->property == Property::kClusterRecovers)
         return {Party::kCluster, "this guarantee does not depend on what clients do"};
     if (row->property == Property::kAckedSurvives && !has_breach) {
-        if (property.reason.starts_with("with acks=1"))
+        if (property.acks == 1)
             return {Party::kApplication, "it writes with acks=1, which allows losses"};
         return {Party::kCluster, "a broker had acknowledged the records"};
     }

@@ -287,6 +287,10 @@ std::optional<Delivery> Traffic::apparent_pipeline() const {
         return topic.starts_with('_') || topic.ends_with("-changelog") ||
                topic.ends_with("-repartition");
     };
+    // Among the many topics of a test suite, two have similar numbers of records by chance.
+    const auto inputs =
+        std::ranges::count_if(reads, [&](auto& each) { return !is_internal(each.first); });
+    if (inputs != 1) return std::nullopt;
     for (const std::string& to : topics_written()) {
         if (is_internal(to) || reads.contains(to) || !writes.contains(to)) continue;
         const Use& out = writes.at(to);

@@ -127,9 +127,9 @@ public:
     std::vector<std::string> topics_read() const;
     std::vector<std::string> topics_written() const;
     /// Returns a delivery if the traffic looks like a pipeline. In a pipeline, real consumers first
-    /// start to read one topic. Real producers then write about as many records to another topic,
-    /// which the real consumers do not read. Internal topics, such as _schemas and the topics of
-    /// Kafka Streams, do not count.
+    /// read one topic, and no other. Real producers then write about as many records to another
+    /// topic, which the real consumers do not read. Internal topics, such as _schemas and the
+    /// topics of Kafka Streams, do not count.
     std::optional<Delivery> apparent_pipeline() const;
     /// Returns a name such as "orders-0@41", or "shop/41" for a send that has no offset.
     std::string name_of(const Item& item) const;

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "checkers/core/effect_sizes.h"
+#include "sim/sentence.h"
 
 namespace assize::checkers {
 
@@ -17,10 +18,10 @@ struct Advice {
     /// The owner of the setting, such as "producer-1", "topic orders", "brokers" or
     /// "controllers".
     std::string where;
-    std::string key;       // Kafka's name for the setting, such as "acks".
-    std::string present;   // The value that the run used, such as "1".
-    std::string proposed;  // The recommended value, such as "all".
-    std::string cost;      // A sentence that describes the cost of the change.
+    std::string key;          // Kafka's name for the setting, such as "acks".
+    std::string present;      // The value that the run used, such as "1".
+    std::string proposed;     // The recommended value, such as "all".
+    sim::Sentence cost = {};  // A sentence that describes the cost of the change.
 
     /// The arguments of --set for the whole fix, which may consist of several changes. Empty if
     /// they are not known.
@@ -29,6 +30,7 @@ struct Advice {
     EffectSizes before = {};
     EffectSizes after = {};
     std::int64_t further_seeds = 0;  // The number of other seeds with which the fix also helped.
+    std::pair<std::string, std::string> identity = {};  // See Obstacle::identity.
 };
 
 }  // namespace assize::checkers

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "sim/enum_names.h"
 
@@ -47,7 +48,14 @@ struct CaveatInfo {
     std::string_view summary;
     /// A reference to Kafka's source code, documentation, KIP or ticket.
     std::string_view reference;
-    std::string_view versions;    // The Kafka versions that the evidence applies to.
+    std::string_view versions;  // The Kafka versions that the evidence applies to.
+    /// The first and the last release, as {major, minor}, that are known to have a bug of Kafka.
+    struct Releases {
+        std::pair<int, int> first = {};
+        std::pair<int, int> last = {};
+        /// If false, the bug was looked for only in these releases, and others may have it too.
+        bool is_range = first != last;
+    } affected = {};
     std::string_view workaround;  // Empty if none is known.
     /// The setting in the workaround, if it has one that a run can test.
     struct Setting {

@@ -30,8 +30,8 @@ enum class EffectKind : std::uint8_t {
     kLagMs,
     kIdleReaders,
     kExceededLimits,
-    /// Sends that failed because their application crashed or aborted them. No setting prevents
-    /// that, so they are not among kFailedSends.
+    /// Sends that failed because their application crashed or aborted them. No setting of Kafka
+    /// prevents that, so they are not among kFailedSends.
     kAbandonedSends,
 };
 ENUM_NAMES(EffectKind);

@@ -20,6 +20,8 @@ std::vector<ReaderAccount> sum_over_topics(const std::vector<ReaderAccount>& acc
         sum.expired += each.expired;
         sum.removed += each.removed;
         sum.repeated += each.repeated;
+        sum.pending_for = std::max(sum.pending_for, each.pending_for);
+        sum.starts_over |= each.starts_over;
         sum.aborted_reads += each.aborted_reads;
         if (each.longest_delay <= sum.longest_delay) continue;
         sum.longest_delay = each.longest_delay;

@@ -59,6 +59,10 @@ struct ReaderAccount {
     bool is_real = false;
     /// The part of `longest_delay` in which the member that got the record processed other records.
     sim::Duration busy = sim::Duration::zero();
+    /// The age of the oldest pending record at the end of the run. Not written to files.
+    sim::Duration pending_for = sim::Duration::zero();
+    /// True if a consumer without a group restarted at the earliest offset. Not written to files.
+    bool starts_over = false;
 
     std::int64_t& operator[](RecordClass each) { return records[static_cast<std::size_t>(each)]; }
     std::int64_t operator[](RecordClass each) const {

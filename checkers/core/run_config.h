@@ -251,6 +251,8 @@ struct RunConfig {
     /// Kafka 3.9, and no node is a voter.
     std::vector<ZooKeeperSetup> zookeepers = {};
     std::uint16_t controller_port = 0;  // The port on which each voter serves as a controller.
+    /// True if some of the nodes with `is_voter` can be observers (KIP-853).
+    bool has_dynamic_quorum = false;
     std::vector<ServiceLimit> limits = {};
     std::vector<WrongAddress> wrong_addresses = {};
     /// Returns the value of any setting as it would appear in a properties file, or an empty string

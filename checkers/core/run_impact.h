@@ -10,6 +10,7 @@
 
 #include "checkers/core/advice.h"
 #include "sim/enum_names.h"
+#include "sim/sentence.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -29,6 +30,10 @@ enum class Impact : std::uint8_t {
 };
 ENUM_NAMES(Impact);
 
+/// The things that an ImpactTotal counts, as far as the headline depends on them.
+enum class ImpactUnit : std::uint8_t { kOther, kAbortedTransactions, kConsumers };
+ENUM_NAMES(ImpactUnit);
+
 /// The number of records that one kind of impact affected. A run can have several totals of the
 /// same kind. For example, one total counts the records that are in the log twice, and another
 /// counts the records that a group processed twice.
@@ -38,17 +43,15 @@ struct ImpactTotal {
     /// The number of records that could have been affected, such as all acknowledged records.
     std::int64_t of;
     /// A plural noun for the things that are counted, such as "acknowledged records".
-    std::string what;
+    sim::Sentence what;
     /// The guarantee whose verdict explains the impact. Empty if there is no such guarantee.
     std::string property = {};
-    std::string sentence = {};  // The explanation of the impact, if no guarantee explains it.
+    sim::Sentence sentence = {};  // The explanation of the impact, if no guarantee explains it.
     /// The group or pipeline whose records are counted. An empty string if the total is not about
     /// one group or pipeline.
     std::string group = {};
+    ImpactUnit unit = ImpactUnit::kOther;
 };
-
-/// The value of ImpactTotal::what for aborted reads that only atomicity.transaction can show.
-inline constexpr std::string_view kAbortedButRead = "aborted transactions";
 
 /// The sends that failed with one particular error.
 struct FailedSends {
@@ -65,10 +68,11 @@ struct AccessRefusal {
     std::string operation = {};  // An ACL operation, "login" or "handshake".
     std::string resource = {};   // For example, "Topic:orders". Empty for a login or a handshake.
     /// A sentence that names the principal, the operation and the resource.
-    std::string reason = {};
-    std::string remedy = {};  // The ACL or setting that would give the client access.
+    sim::Sentence reason = {};
+    sim::Sentence remedy = {};  // The ACL or setting that would give the client access.
     std::int64_t times = 1;
     sim::EventId first{0};
+    bool has_command = false;  // True if `remedy` ends with a command.
 };
 
 /// A Kafka setting and its value at the start of the run.
@@ -102,7 +106,7 @@ struct ClientError {
     std::string error;       // Kafka's name for the error.
     std::string topic = {};  // Empty if the error is not about a topic.
     /// A sentence that explains the error. Empty if the error has no single cause.
-    std::string cause = {};
+    sim::Sentence cause = {};
     std::vector<KeySetting> settings = {};  // The settings that determine whether the error occurs.
     std::int64_t times = 0;
     sim::EventId first{0};
@@ -174,8 +178,8 @@ struct Outage {
     std::string subject;
     TimeSpan longest = {sim::Instant::origin(), sim::Instant::origin()};
     /// A description, such as "group g had no coordinator". Reports append the duration.
-    std::string what;
-    std::string cause;  // "broker-1 was down, and __consumer_offsets-3 has no other replica"
+    sim::Sentence what;
+    sim::Sentence cause;  // "broker-1 was down, and __consumer_offsets-3 has no other replica"
     /// The setting that made the outage possible or made it so long. Empty if there is no such
     /// setting.
     std::string setting = {};
@@ -204,6 +208,9 @@ enum class WaitReason : std::uint8_t {
     kOtherPartitions,  // The application processed the records of other partitions.
     kSilence,          // A real client sent no request, and may not have wanted anything.
     kNoResponse,  // The client waited for connections or responses, and not just for one timeout.
+    kCommit,      // The application waited for commitSync().
+    /// The client did not know of a new partition or of a new leader.
+    kOldMetadata,
 };
 ENUM_NAMES(WaitReason);
 
@@ -214,7 +221,7 @@ struct ClientOutage {
     std::string topic;   // "orders"
     /// For example, "orders-0". The topic name if the producer had not chosen a partition yet.
     std::string partition;
-    std::string cause;  // A sentence that explains the outage. Never empty.
+    sim::Sentence cause;  // A sentence that explains the outage. Never empty.
     /// The state of the cluster that explains most of the outage. std::nullopt if no OutageKind
     /// explains the outage.
     std::optional<OutageKind> kind = std::nullopt;
@@ -228,6 +235,8 @@ struct ClientOutage {
     std::vector<sim::EventId> events = {};     // See Outage::events.
     std::vector<sim::EventId> obstacles = {};  // The Obstacle::first of each obstacle in `cause`.
     bool has_one_cause = true;                 // False if `cause` has more than the state `kind`.
+    /// The client's own reason, if `cause` has one besides `reason`. Not written to files.
+    WaitReason own_reason = WaitReason::kUnknown;
 
     sim::Duration length() const { return span.length(); }
 };
@@ -255,13 +264,16 @@ struct Obstacle {
     ObstacleKind kind = ObstacleKind::kLookup;
     std::string process = {};
     std::string subject = {};  // The node that the process tried to reach, or a partition.
-    std::string cause = {};    // A clause in the past tense that names the responsible setting.
-    std::string fix = {};      // Complete sentences.
+    sim::Sentence cause = {};  // A clause in the past tense that names the responsible setting.
+    sim::Sentence fix = {};    // Complete sentences.
     TimeSpan span = {sim::Instant::origin(), sim::Instant::origin()};
     sim::EventId first{0};
     std::int64_t times = 1;
-    std::optional<Advice> change =
-        std::nullopt;  // The fix, if a run can test it. `fix` is then empty.
+    /// The rate, timeout or count that advice can change, or 0 if only `fix` helps. For a poison
+    /// record, it is 1. Not written to files.
+    std::int64_t limit = 0;
+    /// For a quota, the user and the client id of the process. Not written to files.
+    std::pair<std::string, std::string> identity = {};
 
     bool is_saturation() const { return kind >= ObstacleKind::kSaturatedNetwork; }
 };

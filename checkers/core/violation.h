@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "checkers/verdict.h"
+#include "sim/sentence.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -114,7 +115,7 @@ struct Scope {
 /// States whether Kafka's documentation gives a guarantee, and explains why in one sentence.
 struct Guarantee {
     Promise promise;
-    std::string reason;
+    sim::Sentence reason;
 
     bool is_promised() const { return promise == Promise::kPromised; }
 };
@@ -146,7 +147,7 @@ struct Violation {
     /// An explanation for the verdict, or empty. For a guarantee that Kafka does not give, the
     /// verdict normally explains why Kafka does not give it. If the violation happened for a
     /// different reason, the verdict shows this text instead.
-    std::string own_cause = {};
+    sim::Sentence own_cause = {};
     /// Set if the guarantee does not follow from RunConfig. For example, the scenario itself states
     /// what a real application guarantees.
     std::optional<Guarantee> guarantee = std::nullopt;

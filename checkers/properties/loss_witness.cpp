@@ -26,15 +26,25 @@ std::optional<WitnessStep> shrunken_isr(const PartitionEvents& of_partition, sim
         StepKind::kIsrShrunk, fmt::format("[{}]", fmt::join(numbers_of_brokers(last->now), ", "))};
 }
 
+/// Returns the leadership in which the record was acknowledged, with the event of the append if
+/// that is known.
+std::optional<Leadership> writer_of(const PartitionEvents& of_partition, const LostRecord& lost) {
+    if (const auto& append = lost.append)
+        return {{append->broker, append->leader_epoch, append->begin, append->event}};
+    const Leadership* found = of_partition.leadership_of(lost.acked_by, lost.acked_at);
+    return found ? std::optional(*found) : std::nullopt;
+}
+
 /// Returns the election that may have lost the record. This is the first election after the append
 /// whose new leader did not have the record.
 const Leadership* fatal_lead(const PartitionEvents& of_partition, const LostRecord& lost,
                              const RunState& run) {
     const auto& losses = run.losses().losses();
+    const auto writer = writer_of(of_partition, lost);
     for (const auto& lead : of_partition.leaderships) {
-        if (lead.event > lost.missed_at || (lost.append && lead.epoch <= lost.append->leader_epoch))
+        if (lead.event > lost.missed_at ||
+            (writer ? lead.epoch <= writer->epoch : lead.event < lost.acked_at))
             continue;
-        if (!lost.append && lead.event < lost.acked_at) continue;
         const bool lacks = lead.log_end.value() <= lost.offset ||
                            std::ranges::any_of(losses, [&](const Loss& loss) {
                                return loss.elected_at == lead.event && lost.offset >= loss.begin;
@@ -52,7 +62,7 @@ const PartitionEvents::Drop* drop_of(const PartitionEvents& of_partition, const 
     for (const auto& drop : of_partition.drops) {
         const bool takes = drop.to.value() <= lost.offset && lost.offset < drop.from.value();
         if (!takes || drop.event < since || drop.event > lost.missed_at) continue;
-        if (lost.append && drop.broker == lost.append->broker) return &drop;
+        if (drop.broker.value() == lost.acked_by) return &drop;
         if (!first) first = &drop;
     }
     return first;
@@ -72,10 +82,15 @@ std::string words_of(const PartitionEvents::Drop& drop, const RunState& run) {
     return who;
 }
 
-WitnessStep step_of(const Leadership& lead, const RunState& run) {
-    const bool is_unclean = std::ranges::any_of(run.losses().losses(), [&](const Loss& loss) {
-        return loss.elected_at == lead.event && loss.cause == Loss::Cause::kUncleanElection;
-    });
+WitnessStep step_of(const Leadership& lead, const PartitionEvents& of_partition,
+                    const RunState& run) {
+    const auto* named =
+        sim::find_by(of_partition.named_epochs, lead.epoch, &PartitionEvents::NamedEpoch::epoch);
+    const bool is_unclean =
+        (named && named->is_unclean) ||
+        std::ranges::any_of(run.losses().losses(), [&](const Loss& loss) {
+            return loss.elected_at == lead.event && loss.cause == Loss::Cause::kUncleanElection;
+        });
     return {
         lead.event,
         fmt::format("{} leads in epoch {} without it{}", run.setup().node_name(lead.leader.value()),
@@ -90,32 +105,6 @@ std::string words_of(sim::Death death) {
     return "stopped: " + how;
 }
 
-/// Builds the witness for a run that has no events from the brokers' logs. The witness shows when
-/// the acknowledging broker stopped, and when another broker became the leader.
-std::vector<WitnessStep> witness_from_outside(const LostRecord& lost, const RunState& run) {
-    const PartitionEvents& of_partition = run.partition_history().events_of(lost.partition);
-    const auto& elections = of_partition.elections;
-    auto next =
-        std::ranges::upper_bound(elections, lost.acked_at, {}, &PartitionEvents::Election::event);
-    // A leader can still acknowledge records after it has been replaced. If that happened, use the
-    // election before the acknowledgement instead of the election after it.
-    const bool was_replaced = next != elections.begin() && lost.acked_by >= 0 &&
-                              std::prev(next)->leader.value() != lost.acked_by;
-    if (was_replaced) --next;
-    const sim::EventId until = next == elections.end() ? lost.missed_at : next->event;
-    std::vector<WitnessStep> steps{{lost.acked_at, std::string(kThePromise), StepKind::kPromise}};
-    if (const auto isr = shrunken_isr(of_partition, until)) steps.push_back(*isr);
-    const auto& deaths = run.processes().find(run.setup().node_name(lost.acked_by)).deaths;
-    const auto death =
-        std::ranges::upper_bound(deaths, lost.acked_at, {}, &ProcessHistory::Death::event);
-    if (death != deaths.end() && death->event < until)
-        steps.push_back({death->event, "the leader that acknowledged it"});
-    if (until < lost.missed_at) steps.push_back({until, "another leader"});
-    steps.push_back({lost.missed_at, "violated here"});
-    keep_few(steps);
-    return steps;
-}
-
 }  // namespace
 
 std::string in_ms(sim::Instant at, const RunState& run) {
@@ -123,10 +112,7 @@ std::string in_ms(sim::Instant at, const RunState& run) {
     return fmt::format("{:.3f} ms", static_cast<double>(us) / 1000);
 }
 
-std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
-
-                                         const RunState& run) {
-    if (!run.setup().sees_nodes) return witness_from_outside(lost, run);
+std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const RunState& run) {
     const PartitionEvents& of_partition = run.partition_history().events_of(lost.partition);
     std::vector<WitnessStep> steps;
     const auto* lead = fatal_lead(of_partition, lost, run);
@@ -141,19 +127,19 @@ std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
              StepKind::kLostRecordWritten, "", lost.offset});
     }
     steps.push_back({lost.acked_at, std::string(kThePromise), StepKind::kPromise});
-    if (lost.append) {
+    if (const auto writer = writer_of(of_partition, lost)) {
         // If the leader that wrote the record died before the next election, add its death as a
         // step.
-        const std::string leader = run.setup().node_name(lost.append->broker.value());
+        const std::string leader = run.setup().node_name(writer->leader.value());
         const auto& deaths = run.processes().find(leader).deaths;
         const auto next =
             std::ranges::upper_bound(deaths, until, {}, &ProcessHistory::Death::event);
-        if (next != deaths.begin() && std::prev(next)->event >= lost.append->event) {
+        if (next != deaths.begin() && std::prev(next)->event >= writer->event) {
             steps.push_back(
                 {std::prev(next)->event, leader + " " + words_of(std::prev(next)->how)});
         }
     }
-    if (lead) steps.push_back(step_of(*lead, run));
+    if (lead) steps.push_back(step_of(*lead, of_partition, run));
     if (drop) steps.push_back({drop->event, words_of(*drop, run)});
     const Deletion* const deletion = run.deletion_of(lost.partition, lost.offset);
     if (deletion && !deletion->is_due) {

@@ -25,9 +25,7 @@ struct LostRecord {
 /// Returns up to seven events that led to the loss. The events can be the shrinking of the ISR, the
 /// append, the acknowledgement, the crash of the leader, the election of a leader without the
 /// record, the truncation of the record, and the read that did not find the record.
-std::vector<WitnessStep> witness_of_loss(const LostRecord& lost,
-
-                                         const RunState& run);
+std::vector<WitnessStep> witness_of_loss(const LostRecord& lost, const RunState& run);
 
 /// Formats a virtual time, for example as "2192.880 ms".
 std::string in_ms(sim::Instant at, const RunState& run);

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "model/facts.h"
+
 namespace assize::checkers {
 
 namespace {
@@ -13,22 +15,6 @@ constexpr sim::Duration kBetweenAttemptsMost = sim::Duration::seconds(120);
 
 std::int64_t whole_seconds(sim::Duration time) {
     return sim::whole_ms(time) / 1000;
-}
-
-std::string rate_in_words(std::int64_t bytes_per_second) {
-    if (bytes_per_second % 1'000'000 == 0)
-        return fmt::format("{}MB/s", bytes_per_second / 1'000'000);
-    if (bytes_per_second % 1'000 == 0) return fmt::format("{}KB/s", bytes_per_second / 1'000);
-    return fmt::format("{}B/s", bytes_per_second);
-}
-
-Advice more_bandwidth(const std::string& where, const char* key, std::int64_t present) {
-    return {"",
-            where,
-            key,
-            rate_in_words(present),
-            rate_in_words(present * 10),
-            "faster hardware is needed, unless you reduce the traffic instead"};
 }
 
 /// The explanation and the fix, in the order of sim::AddressSource.
@@ -48,6 +34,13 @@ constexpr const char* kPoisonWords[] = {"crashed", "kept retrying", "skipped the
                                         "sent the record to a dead-letter topic"};
 
 }  // namespace
+
+std::string rate_in_words(std::int64_t bytes_per_second) {
+    if (bytes_per_second % 1'000'000 == 0)
+        return fmt::format("{}MB/s", bytes_per_second / 1'000'000);
+    if (bytes_per_second % 1'000 == 0) return fmt::format("{}KB/s", bytes_per_second / 1'000);
+    return fmt::format("{}B/s", bytes_per_second);
+}
 
 void Obstacles::on_event(const Events& event) {
     if (const auto* fault = event.as<model::FaultBegan>()) {
@@ -72,8 +65,7 @@ void Obstacles::on_saturation(const Events& event) {
             "",
             {link->since, link->until},
             event.id};
-        if (!link->peer)
-            obstacle.change = more_bandwidth(name, "bandwidth", link->bytes_per_second);
+        if (!link->peer) obstacle.limit = link->bytes_per_second;
         add_saturation(std::move(obstacle));
     } else if (const auto* disk = event.as<sim::DiskSaturated>()) {
         const std::string& name = hosts_[disk->host];
@@ -85,19 +77,22 @@ void Obstacles::on_saturation(const Events& event) {
                         {disk->since, disk->until},
                         event.id,
                         1,
-                        more_bandwidth(name, "disk.bandwidth", disk->bytes_per_second)});
+                        disk->bytes_per_second});
     } else if (const auto* charge = event.as<model::QuotaCharged>();
                charge && charge->throttle >= sim::Duration::seconds(1)) {
         const std::string &name = hosts_[charge->peer],
                           quota = fmt::format("the quota {}={}", charge->key, charge->quota);
-        add_saturation(
-            {ObstacleKind::kExceededQuota,
-             name,
-             std::string(charge->key),
-             quota + " throttled " + name,
-             "Raise " + quota + ", or reduce the traffic. Cost: other clients get a smaller share.",
-             {event.at, event.at + charge->throttle},
-             event.id});
+        const bool is_rate_of_bytes = charge->key != "controller_mutation_rate";
+        add_saturation({ObstacleKind::kExceededQuota,
+                        name,
+                        std::string(charge->key),
+                        quota + " throttled " + name,
+                        is_rate_of_bytes ? "" : "Raise " + quota + ", or create fewer partitions.",
+                        {event.at, event.at + charge->throttle},
+                        event.id,
+                        1,
+                        is_rate_of_bytes ? charge->bound : 0,
+                        {std::string(charge->user), std::string(charge->client_id)}});
     }
 }
 
@@ -135,22 +130,12 @@ void Obstacles::on_network(const Events& event) {
             fix);
     } else if (const auto* idle = event.as<sim::ForgottenConnectionUsed>()) {
         const std::string& peer = hosts_[idle->peer];
-        const std::string name = name_in(event), key = "connections.max.idle.ms";
-        const bool is_node = setup_.is_node(name);
-        const KeyOwner owner = is_node                 ? KeyOwner::kBrokers
-                               : setup_.producer(name) ? KeyOwner::kProducer
-                                                       : KeyOwner::kConsumer;
         add(event, ObstacleKind::kIdleConnection, peer, kBetweenAttemptsMost,
             fmt::format("used a connection to {} that the network had forgotten after {} ms "
                         "without traffic, before connections.max.idle.ms had closed it",
                         peer, sim::whole_ms(idle->limit)),
             "")
-            .change = {"",
-                       is_node ? "brokers" : name,
-                       key,
-                       setup_.value_of(owner, is_node ? "" : name, key),
-                       std::to_string(sim::whole_ms(idle->limit) * 3 / 4),
-                       "more connections are opened"};
+            .limit = sim::whole_ms(idle->limit);
     }
 }
 
@@ -159,7 +144,8 @@ void Obstacles::on_node(const Events& event) {
     const auto* killed = event.as<model::NodeKilled>();
     if (event.as<model::NodeBecameReady>() ||
         (state && state->to == model::BrokerState::kRunning) ||
-        (event.as<model::KraftStarted>() && name_in(event).starts_with("controller"))) {
+        (event.as<model::KraftStarted>() &&
+         model::role_of_process(name_in(event)) == model::ProcessRole::kController)) {
         end(event, "");
     } else if (const auto* failed = event.as<model::NodeFailed>();
                failed && !failed->wrong_id.empty()) {
@@ -177,12 +163,7 @@ void Obstacles::on_node(const Events& event) {
                         "(num.recovery.threads.per.data.dir={})",
                         whole_seconds(recovery->takes), recovery->threads),
             "")
-            .change = {"",
-                       "brokers",
-                       "num.recovery.threads.per.data.dir",
-                       std::to_string(recovery->threads),
-                       std::to_string(recovery->threads * 4),
-                       "each thread needs a core while the broker starts"};
+            .limit = recovery->threads;
     } else if (killed && killed->reason == model::KillReason::kGracePeriod) {
         // A longer grace period would not help a broker that a probe has found unresponsive.
         for (const Obstacle* each : lasting_at(event.at)) {
@@ -222,10 +203,8 @@ void Obstacles::on_group(const Events& event) {
         add(event, ObstacleKind::kPoisonRecord, failed->partition, std::nullopt,
             fmt::format("could not process the record at offset {} of {}, and {}", failed->offset,
                         failed->partition, kPoisonWords[static_cast<std::size_t>(reaction)]),
-            reaction == kDeadLetter
-                ? ""
-                : "Limit the retries, and then send such a record to a dead-letter topic (policy = "
-                  "\"dead_letter\" in a scenario). Cost: someone must watch that topic.");
+            "")
+            .limit = reaction != kDeadLetter;
         if (reaction == kSkip || reaction == kDeadLetter) end(event, failed->partition);
     } else if (const auto* reset = event.as<model::OffsetReset>()) {
         resets.emplace(event.id, *reset);

@@ -63,4 +63,7 @@ private:
     std::vector<Obstacle> all_;
 };
 
+/// Returns a bandwidth as a scenario gives it, such as "20KB/s".
+std::string rate_in_words(std::int64_t bytes_per_second);
+
 }  // namespace assize::checkers

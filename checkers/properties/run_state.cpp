@@ -6,53 +6,10 @@
 #include <algorithm>
 #include <cstdlib>
 #include <iterator>
-#include <sstream>
 
 #include "checkers/core/witness.h"
 
 namespace assize::checkers {
-
-namespace {
-
-/// Rewrites one clause of HealingEnded::lacks, which describes what has not recovered. The result
-/// is meant for users, so it contains no raw sets of broker ids.
-std::string lack_in_words(std::string clause, const RunConfig& setup) {
-    if (clause.ends_with(" is running"))
-        return clause.substr(0, clause.find(' ')) + " is fenced or not registered";
-    clause = clause.substr(0, clause.find(": its ISR is {"));
-    const std::size_t isr = clause.find('{'), replicas = clause.find("} of {");
-    if (replicas == clause.npos) return clause;
-    const std::string members = " " + clause.substr(isr + 1, replicas - isr - 1) + " ";
-    std::vector<std::string> missing;
-    std::istringstream ids(clause.substr(clause.rfind('{') + 1));
-    for (std::int32_t id = 0; ids >> id;) {
-        if (members.find(fmt::format(" {} ", id)) == members.npos)
-            missing.push_back(setup.node_name(id));
-    }
-    return fmt::format("{}missing {}", clause.substr(0, isr), fmt::join(missing, " and "));
-}
-
-/// Shortens the list of what has not recovered (HealingEnded::lacks). The list names brokers first
-/// and partitions last. The result contains the first item, the last item, and the number of other
-/// items.
-std::string lacks_in_words(const std::string& lacks, const RunConfig& setup) {
-    if (lacks.empty()) return "the cluster is not healthy";
-    std::vector<std::size_t> starts{0};
-    for (auto at = lacks.find(", "); at != lacks.npos; at = lacks.find(", ", at + 1)) {
-        const std::string_view rest = std::string_view(lacks).substr(at + 2);
-        if (!rest.starts_with("its ") && !rest.starts_with("which ") && !rest.starts_with("but "))
-            starts.push_back(at + 2);
-    }
-    const std::string last = lack_in_words(lacks.substr(starts.back()), setup);
-    if (starts.size() == 1) return last;
-    const std::size_t more = starts.size() - 2;
-    return fmt::format("{}, and {}{}", lack_in_words(lacks.substr(0, starts[1] - 2), setup), last,
-                       more == 0 ? ""
-                                 : fmt::format(" (there {} {} more {})", more == 1 ? "is" : "are",
-                                               more, more == 1 ? "problem" : "problems"));
-}
-
-}  // namespace
 
 namespace {
 
@@ -104,7 +61,8 @@ void RunState::on_phase(const Events& event) {
     } else if (ended) {
         healing_.ended = event.id;
         healing_.ended_at = event.at;
-        if (!ended->whole) healing_.lacks = lacks_in_words(ended->lacks, setup_);
+        if (!ended->whole)
+            healing_.lacks = ended->lacks.empty() ? "the cluster is not healthy" : ended->lacks;
     } else if (event.as<model::ConsumersAwaited>()) {
         healing_.consumers_awaited = event.id;
         healing_.consumers_awaited_for = event.at - healing_.final_check_began_at;
@@ -141,6 +99,28 @@ bool RunState::has_running_member(std::string_view group) const {
         return each.membership && each.membership->group == group &&
                processes().is_running(each.name);
     });
+}
+
+bool RunState::tries_to_read(std::string_view group) const {
+    return std::ranges::any_of(setup_.consumers, [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == group &&
+               (processes().is_running(each.name) || is_in_restart_loop(each.name));
+    });
+}
+
+bool RunState::is_in_restart_loop(const std::string& process) const {
+    constexpr std::int64_t kFailures = 2;
+    const auto follows_faults = [&](const ProcessHistory::Death& each) {
+        // A node exits by itself only if it fails, but a consumer may just leave its group.
+        const bool is_failure = each.how != sim::Death::kReturned || setup().is_node(process);
+        return is_failure && healing().began && each.at > healing().began_at;
+    };
+    const auto ends_each_start = [&](const Obstacle* each) {
+        return each->process == process && each->times >= kFailures &&
+               (each->kind == ObstacleKind::kProbe || each->kind == ObstacleKind::kWrongId);
+    };
+    return std::ranges::count_if(processes().find(process).deaths, follows_faults) >= kFailures ||
+           std::ranges::any_of(obstacles().lasting_at(now()), ends_each_start);
 }
 
 bool RunState::may_elect_uncleanly(std::string_view partition) const {

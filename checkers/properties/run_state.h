@@ -108,6 +108,11 @@ public:
     /// Returns true if a majority of the voters is running.
     bool has_quorum() const;
     bool has_running_member(std::string_view group) const;
+    /// Returns true if a member is running, or is between two starts of a restart loop.
+    bool tries_to_read(std::string_view group) const;
+    /// Returns true if a process kept failing after the faults. The delay between restarts can grow
+    /// to minutes, so it also suffices that the reason for its earlier failed starts still exists.
+    bool is_in_restart_loop(const std::string& process) const;
     /// Returns true if the event happened after the final check started, so the check may miss its
     /// effects. By that time, all clients except stuck pipelines have stopped writing.
     bool is_too_late_to_check(sim::EventId event) const {

@@ -144,7 +144,8 @@ sim::Duration ClientQuotaManager::charge(sim::Fiber& fiber, const metadata::Meta
                      .batches = charge.batches,
                      .refused = waits && (charge.kind == kFetch || charge.kind == kStrictMutation),
                      .throttle = throttle,
-                     .quota = text},
+                     .quota = text,
+                     .bound = waits ? wire::millionths(quota->value) / 1'000'000 : 0},
         {.changed = waits ? sim::Changed::kYes : sim::Changed::kNo});
     return throttle;
 }

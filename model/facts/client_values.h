@@ -21,6 +21,7 @@ ENUM_NAMES(PositionReason);
 /// The reason of a consumer that exceeded max.poll.interval.ms. Reasons are strings in the protocol
 /// (KIP-800), so checkers compare with this constant.
 inline constexpr char kPollTimeoutReason[] = "poll() was not called in time";
+inline constexpr char kNewPartitionsReason[] = "the partitions of the group's topics have changed";
 
 /// The things that a client can wait for.
 enum class Awaited : std::uint8_t {
@@ -66,6 +67,10 @@ ENUM_NAMES(OffsetRemoval);
 /// The values of TransactionStateChanged::reason that checkers and probes compare with.
 inline constexpr char kEndedByProducerReason[] = "its producer ended it";
 inline constexpr char kTransactionTimeoutReason[] = "it timed out";
+inline constexpr char kProducerStartedReason[] = "its producer started";
+inline constexpr char kProducerRestartedReason[] = "its producer started again";
+/// The same for GroupStateChanged::reason.
+inline constexpr char kSubscriptionReason[] = "subscriptions or topics changed";
 
 /// The result of ending a transaction, as reported to the application.
 enum class TransactionOutcome : std::uint8_t {

@@ -59,6 +59,8 @@ enum class LoginFailure : std::uint8_t {
 };
 ENUM_NAMES(LoginFailure);
 
+enum class RealTlsSide : std::uint8_t { kNone, kBroker, kClient };
+
 /// Purpose of a question to the authorizer.
 enum class AccessQuestion : std::uint8_t {
     kRequired,   // A denial refuses the request, or its part for this resource.

@@ -57,7 +57,7 @@ sim::Result<void, ReplayError> MetadataLoader::add(const MetadataRecord& record)
     const auto* removal = std::get_if<wire::RemoveAccessControlEntryRecord>(&record);
     if (removal && bug_ == PlantedBug::kAclRemovalWithoutCreation &&
         !image().acls->contains(removal->id)) {
-        return sim::Failure(ReplayError{"ACL " + to_string(removal->id) + " is not loaded"});
+        return sim::Failure(ReplayError{"ACL " + to_string(removal->id) + " is not loaded", true});
     }
     return delta_.apply(record);
 }

@@ -46,6 +46,7 @@ using MetadataRecord = std::variant<
 /// Error of a record that is invalid or does not match the image.
 struct ReplayError {
     std::string message;
+    bool is_about_acl = false;
 };
 
 /// Encodes the value of a record: frame version, record type, version, payload.

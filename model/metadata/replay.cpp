@@ -299,13 +299,15 @@ struct RecordReplay {
 
     Replayed operator()(const wire::AccessControlEntryRecord& record) const {
         if (!image.acls.edit().add({to_binding(record, record.pattern_type), record.id})) {
-            return misfit("ACL {} exists already", to_string(record.id));
+            return sim::Failure(
+                ReplayError{"ACL " + to_string(record.id) + " exists already", true});
         }
         return Touched{.clients = true};
     }
     Replayed operator()(const wire::RemoveAccessControlEntryRecord& record) const {
         if (!image.acls.edit().remove(record.id)) {
-            return misfit("removed ACL {} does not exist", to_string(record.id));
+            return sim::Failure(
+                ReplayError{"removed ACL " + to_string(record.id) + " does not exist", true});
         }
         return Touched{.clients = true};
     }

@@ -89,8 +89,9 @@ bool MetadataFeed::take_from_queue(sim::Fiber& fiber) {
         const auto* batch = std::get_if<kraft::CommittedBatch>(&step);
         const auto done = batch ? read(*batch) : read(std::get<kraft::SnapshotContents>(step));
         if (done) continue;
-        fiber.incarnation().emit(MetadataRefused{node_.value(), done.error().message},
-                                 {.changed = sim::Changed::kYes});
+        fiber.incarnation().emit(
+            MetadataRefused{node_.value(), done.error().message, done.error().is_about_acl},
+            {.changed = sim::Changed::kYes});
         return false;
     }
     if (loader_.has_step()) publish(fiber, loader_.take_step(fiber.incarnation()));

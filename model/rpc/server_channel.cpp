@@ -119,9 +119,7 @@ HandlerResult ServerChannel::on_handshake(sim::Fiber& fiber, wire::Reader& body)
         // Any other name is the client's own bytes, which may be a secret.
         const std::string_view asked = request->mechanism;
         const bool is_known = mechanism || asked == "GSSAPI" || asked == "OAUTHBEARER";
-        const std::string detail = fmt::format("{}; enabled: {}", is_known ? asked : "unknown",
-                                               fmt::join(response.mechanisms, ", "));
-        reject(fiber, LoginFailure::kUnsupportedMechanism, detail);
+        reject(fiber, LoginFailure::kUnsupportedMechanism, is_known ? asked : "unknown");
         response.error_code = wire::ErrorCode::kUnsupportedSaslMechanism;
     } else if (sasl_ && sasl_->mechanism() != *mechanism) {
         state_ = State::kNothing;
@@ -192,12 +190,16 @@ void ServerChannel::fail(sim::Fiber& fiber, LoginFailure reason, std::string_vie
                      ? to_string(sasl_->mechanism())
                      : to_string(security_.listener.protocol);
     }
-    fiber.incarnation().emit(LoginFailed{.peer = context_.peer.host,
-                                         .peer_port = context_.peer.port,
-                                         .reason = reason,
-                                         .name = sasl_ ? sasl_->user() : std::string_view(),
-                                         .detail = detail},
-                             {.changed = sim::Changed::kYes, .message = context_.message});
+    std::vector<std::string_view> enabled;
+    for (const auto& each : security_.listener.mechanisms) enabled.push_back(to_string(each.first));
+    fiber.incarnation().emit(
+        LoginFailed{.peer = context_.peer.host,
+                    .peer_port = context_.peer.port,
+                    .reason = reason,
+                    .name = sasl_ ? sasl_->user() : std::string_view(),
+                    .detail = detail,
+                    .enabled_mechanisms = fmt::to_string(fmt::join(enabled, ", "))},
+        {.changed = sim::Changed::kYes, .message = context_.message});
 }
 
 void ServerChannel::reject(sim::Fiber& fiber, LoginFailure reason, std::string_view detail) {

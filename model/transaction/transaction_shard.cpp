@@ -67,7 +67,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::in
         return {.response = {.error = ErrorCode::kProducerFenced}};
     }
     if (transaction.metadata.state == TransactionState::kOngoing) {
-        auto aborted = abort_by_coordinator(id, "its producer started again", now);
+        auto aborted = abort_by_coordinator(id, kProducerRestartedReason, now);
         const bool is_begun = aborted.response.error == ErrorCode::kNone;
         if (is_begun) aborted.response = {.error = ErrorCode::kConcurrentTransactions};
         return aborted;
@@ -84,7 +84,7 @@ TransactionShard::Outcome<TransactionShard::ProducerAnswer> TransactionShard::st
     const TransactionMetadata& current = transaction.metadata;
     const auto write_start = [&](TransactionMetadata next) {
         const ProducerAnswer answer{.producer = next.producer()};
-        return write(id, {.to = std::move(next), .reason = "its producer started"}, answer);
+        return write(id, {.to = std::move(next), .reason = kProducerStartedReason}, answer);
     };
     const bool is_used_up = current.producer_epoch && is_exhausted(*current.producer_epoch) &&
                             (!start.expected || start.expected == current.producer_epoch);

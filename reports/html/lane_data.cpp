@@ -4,8 +4,10 @@
 #include <string>
 #include <string_view>
 
+#include "model/facts.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/periods.h"
+#include "reports/timeline/process_spans.h"
 
 namespace assize::reports {
 
@@ -55,6 +57,19 @@ struct TransactionColumns {
 };
 
 }  // namespace
+
+ordered_json states_data(const TimelineSources& sources, std::string partition) {
+    for (std::size_t i = 0; partition.empty() && i < sources.log.size(); ++i) {
+        if (sources.log.is<model::PartitionChanged>(i))
+            partition = sources.describer.partition_of(i);
+    }
+    ordered_json processes = ordered_json::object();
+    for (const auto& [name, spans] : process_spans(sources.log, sources.describer, partition)) {
+        for (const ProcessSpan& each : spans)
+            processes[name].push_back({each.from, to_string(each.state)});
+    }
+    return {{"partition", partition}, {"processes", processes}};
+}
 
 ordered_json periods_data(const TimelineSources& sources) {
     ordered_json all = ordered_json::array();
@@ -109,7 +124,7 @@ ordered_json lanes_data(const TimelineSources& sources) {
     const LaneNames names(sources);
     std::map<std::string, Places> lanes;
     for (std::size_t i = 0; i < log.size(); ++i) {
-        if (!log.process_of(i).starts_with("broker-")) continue;
+        if (model::role_of_process(log.process_of(i)) != model::ProcessRole::kBroker) continue;
         const std::string lane = names.of(i);
         if (lane != log.process_of(i)) lanes[lane].add(i);
     }

@@ -56,54 +56,13 @@ class Lanes {
     return state[Math.max(place, 0)];
   }
 
-  // Goes through the run once. The decisions of the controller give the leader and the ISR.
-  follow(run) {
-    const {events} = this;
-    const alive = this.names.map(() => "none");
-    let leader = null;
-    let isr = [];
-    let replicas = [];
-    let active = null;
-    const inEnsemble = new Map();  // The state of each ZooKeeper server that runs.
-    const partition = run.partition || this.firstPartition();
-    this.partition = partition;
-    const interesting = new Set(["process_started", "process_died", "process_paused",
-      "process_resumed", "partition_changed", "controller_activated", "controller_resigned",
-      "zab_state_changed"].map((kind) => events.kinds.indexOf(kind)));
-    for (let i = 0; i < events.size; ++i) {
-      if (!interesting.has(events.kindOf[i])) continue;
-      const kind = events.kind(i);
-      const lane = this.laneOf(i);
-      if (kind === "process_died") inEnsemble.delete(lane);
-      if (kind === "process_started" || kind === "process_resumed") alive[lane] = "up";
-      else if (kind === "process_died") alive[lane] = "down";
-      else if (kind === "process_paused") alive[lane] = "paused";
-      else if (kind === "zab_state_changed") inEnsemble.set(lane, this.stateInEnsemble(i));
-      else if (kind === "controller_activated") active = lane;
-      else if (kind === "controller_resigned") active = active === lane ? null : active;
-      else if (`${events.field(i, "topic")}-${events.field(i, "partition")}` === partition) {
-        const names = (ids) => (ids ?? []).map((id) => this.of.get(run.nodes[id]));
-        leader = this.of.get(run.nodes[events.field(i, "leader")]);
-        isr = names(events.field(i, "isr"));
-        replicas = names(events.field(i, "replicas"));
-      }
-      this.names.forEach((_, each) => {
-        let state = alive[each];
-        if (state === "up") {
-          if (inEnsemble.has(each)) state = inEnsemble.get(each);
-          else if (each === leader) state = "leader";
-          else if (isr.includes(each)) state = "in-sync";
-          else if (replicas.includes(each)) state = "out-of-sync";
-          else if (each === active) state = "active";
-        }
-        this.note(each, i, state);
-      });
-    }
-  }
-
-  stateInEnsemble(index) {
-    if (this.events.field(index, "phase") !== "broadcast") return "out-of-sync";
-    return this.events.field(index, "state") === "leading" ? "leader" : "in-sync";
+  follow({states}) {
+    this.partition = states.partition;
+    this.names.forEach((name, lane) => {
+      // The partitions of a consumer are drawn as periods.
+      for (const [index, state] of states.processes[name] ?? [])
+        this.note(lane, index, state === "owner" ? "up" : state.replaceAll("_", "-"));
+    });
   }
 
   followGroups(run) {
@@ -121,12 +80,6 @@ class Lanes {
     if (all[all.length - 1] === state) return;
     at.push(index);
     all.push(state);
-  }
-
-  firstPartition() {
-    const first = this.events.ofKind("partition_changed")[0];
-    return first === undefined ? ""
-      : `${this.events.field(first, "topic")}-${this.events.field(first, "partition")}`;
   }
 }
 

@@ -200,6 +200,7 @@ std::string run_data(const RunSummary& run, const EventLog& log, const Describer
         {"errors", verdict.at("errors")},
         {"account", verdict.at("account")},
         {"advice", verdict.at("advice")},
+        {"states", states_data(sources, data.at("partition").get<std::string>())},
         {"periods", periods_data(sources)},
         {"transactions", transactions_data(sources)},
         {"lanes", lanes_data(sources)},

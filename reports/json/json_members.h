@@ -2,11 +2,11 @@
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
-#include <nlohmann/json.hpp>
 
 #include <cmath>
 #include <cstdint>
 #include <map>
+#include <nlohmann/json.hpp>
 #include <optional>
 #include <stdexcept>
 #include <string>
@@ -16,6 +16,7 @@
 #include <vector>
 
 #include "checkers/verdict.h"
+#include "sim/sentence.h"
 #include "sim/trace.h"
 
 namespace assize::reports {
@@ -144,6 +145,7 @@ public:
     }
 
     void transfer(std::string& value) { scalar(value, json_.is_string(), "a text"); }
+    void transfer(sim::Sentence& value) { transfer(static_cast<std::string&>(value)); }
     void transfer(bool& value) { scalar(value, json_.is_boolean(), "true or false"); }
     void transfer(double& value) { scalar(value, json_.is_number(), "a number"); }
     void transfer(std::int64_t& value) { scalar(value, json_.is_number_integer(), "a number"); }

@@ -36,6 +36,7 @@ static void members(JsonMembers& json, checkers::ImpactTotal& total) {
     json.required("property", total.property);
     json.required("sentence", total.sentence);
     json.optional("group", total.group, !total.group.empty());
+    json.optional("unit", total.unit, total.unit != checkers::ImpactUnit::kOther);
 }
 
 static void members(JsonMembers& json, checkers::DeletedUnread& deleted) {
@@ -63,6 +64,7 @@ static void members(JsonMembers& json, checkers::AccessRefusal& refusal) {
     json.required("remedy", refusal.remedy);
     json.required("times", refusal.times);
     json.required("first", refusal.first);
+    json.optional("has_command", refusal.has_command, refusal.has_command);
 }
 
 static void members(JsonMembers& json, checkers::KeySetting& setting) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "model/facts.h"
 #include "sim/facts.h"
 
 namespace assize::reports {
@@ -60,18 +61,17 @@ void LiveTimeline::on_event(const sim::Event& event) {
 
 void LiveTimeline::on_process(const sim::Event& event) {
     const std::string process(trace_.name(event.emitter->process));
-    const std::string_view kind = event.kind.name;
-    const bool died = kind == sim::ProcessDied::kName;
-    if (died || kind == sim::ProcessResumed::kName) close({"paused", process});
-    if (died || kind == model::ControllerResigned::kName) close({"controller", process});
-    const bool was_down = open_.contains({"down", process});
-    if (died && !was_down) count_led_by(process, 1);
-    if (kind == sim::ProcessStarted::kName && was_down) count_led_by(process, -1);
-    if (died) open({"down", process}, "down");
-    if (kind == sim::ProcessStarted::kName) close({"down", process});
-    if (kind == sim::ProcessPaused::kName) open({"paused", process}, "paused");
-    if (kind == model::ControllerActivated::kName)
-        open({"controller", process}, "active controller");
+    ProcessLife& life = lives_[process];
+    const bool was_down = life.is_down;
+    life.take(event.kind.name);
+    if (life.is_down != was_down) count_led_by(process, was_down ? -1 : 1);
+    const auto show = [&](bool is_on, std::string_view kind, const char* text) {
+        if (!is_on) close({kind, process});
+        if (is_on && !open_.contains({kind, process})) open({kind, process}, text);
+    };
+    show(life.is_paused, "paused", "paused");
+    show(life.is_controller, "controller", "active controller");
+    show(life.is_down, "down", "down");
 }
 
 void LiveTimeline::on_partition(const model::PartitionChanged& fact) {
@@ -93,7 +93,7 @@ LiveTimeline::Health& LiveTimeline::present_health() {
 }
 
 void LiveTimeline::count_led_by(const std::string& process, int sign) {
-    if (!process.starts_with("broker-")) return;
+    if (model::role_of_process(process) != model::ProcessRole::kBroker) return;
     for (const auto& [topic, partitions] : topics_) {
         for (const auto& [number, state] : partitions) {
             if (state.leader && process == fmt::format("broker-{}", *state.leader))

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "model/facts.h"
+#include "reports/timeline/process_spans.h"
 #include "reports/trace/event_log.h"
 #include "sim/trace.h"
 
@@ -84,6 +85,7 @@ private:
     std::int64_t now_ = 0;
     EventLog log_;
     std::size_t log_size_most_ = 2 * kEventsKept;
+    std::map<std::string, ProcessLife> lives_;
     std::deque<Span> ended_;
     std::map<SpanKey, Span> open_;
     std::deque<Health> healths_{Health()};

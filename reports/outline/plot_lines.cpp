@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "model/facts.h"
+
 namespace assize::reports {
 
 namespace {
@@ -31,7 +33,8 @@ void PlotLines::on_event(const sim::Event& event) {
         // Ignore the "reader" processes. They read all partitions at the end of the run, and are
         // not part of the workload.
         const std::string_view name = trace_.name(event.emitter->process);
-        if (client.group || name.starts_with("reader")) return;
+        if (client.group || model::role_of_process(name) == model::ProcessRole::kFinalReader)
+            return;
         on_read(sim::entry_named(consumers_, name), name, delivered->partition, delivered->offset);
     } else if (const auto* processed = event.as<model::RecordProcessed>()) {
         on_read(sim::entry_named(groups_, processed->group), processed->group, processed->partition,
@@ -116,7 +119,7 @@ void PlotLines::on_position(const sim::Event& event, Client& client) {
     } else if (const auto* set = event.as<model::ConsumerPositionSet>()) {
         // Start measuring the partition's lag now, even if no record is read for a long time.
         const std::string_view name = trace_.name(event.emitter->process);
-        if (name.starts_with("reader")) return;
+        if (model::role_of_process(name) == model::ProcessRole::kFinalReader) return;
         Reader& reader = client.group ? *client.group : sim::entry_named(consumers_, name);
         const std::size_t place = place_of(set->partition);
         reader.read.emplace(place, set->position_after.value());

@@ -89,7 +89,7 @@ std::string result_in_words(const checkers::Advice& advice) {
             after[kind] <= after[kFailedSends])
             continue;
         const std::int64_t unit = is_duration(kind) ? 1000 : 1;
-        (after[kind] / unit < before[kind] / unit ? better : others)
+        (after[kind] == 0 || after[kind] / unit < before[kind] / unit ? better : others)
             .push_back(comparison_in_words(kind, before[kind], after[kind]));
     }
     std::string text = "Tested with this seed: " + listed(better);
@@ -99,7 +99,24 @@ std::string result_in_words(const checkers::Advice& advice) {
                        count_of(advice.further_seeds, "further seed"));
 }
 
-std::string change_in_words(const checkers::Advice& advice, const std::vector<std::string>& where) {
+std::string change_in_words(const checkers::Advice& advice, std::vector<std::string> where) {
+    constexpr std::size_t kNamesMost = 3;
+    if (where.size() > kNamesMost) {
+        where[kNamesMost] = count_of(std::ssize(where) - std::int64_t{kNamesMost}, "other");
+        where.resize(kNamesMost + 1);
+    }
+    if (advice.key == "members")
+        return fmt::format("Run {} with {} members instead of {}.", listed(where), advice.proposed,
+                           advice.present);
+    if (advice.key == "flush()")
+        return fmt::format("Call flush() before abortTransaction() in {}.", listed(where));
+    if (advice.key == "dead-letter topic")
+        return fmt::format(
+            "Let {} send such a record to a dead-letter topic after a limited number of retries.",
+            listed(where));
+    if (advice.key.ends_with("_byte_rate"))
+        return fmt::format("Raise the quota {} of {} from {} to {}.", advice.key, listed(where),
+                           advice.present, advice.proposed);
     // These two settings hold lists of addresses, but the advice has only the number of servers. So
     // we cannot use the usual sentence "Set key=value".
     if (advice.key == "controller.quorum.voters" || advice.key == "zookeeper.connect") {
@@ -119,9 +136,11 @@ std::string change_in_words(const checkers::Advice& advice, const std::vector<st
         return fmt::format("Give {} their own {}.", listed(where), advice.key);
     const bool is_general =
         advice.where == "brokers" || advice.where == "controllers" || advice.where == "cluster";
-    return fmt::format("Set {}={} on {}{} (it is {} now).", advice.key, advice.proposed,
+    const std::string present =
+        fmt::format(" (it is {} now)", advice.present.empty() ? "not set" : advice.present);
+    return fmt::format("Set {}={} on {}{}{}.", advice.key, advice.proposed,
                        is_general ? "the " : "", listed(where),
-                       advice.present.empty() ? "not set" : advice.present);
+                       advice.present == "unknown" ? "" : present);
 }
 
 /// Equal changes in different places share one sentence.
@@ -186,9 +205,9 @@ void add_other_advice(std::vector<AdviceText>& all, const RunSummary& run,
     const std::size_t count = all.size();
     if (!impact.refusals.empty()) {
         // The fix may end with a command, and the user must not copy a full stop with it.
-        std::string fix = as_sentence(
-            std::ranges::max(impact.refusals, {}, &checkers::AccessRefusal::times).remedy);
-        if (fix.find("kafka-") != fix.npos) fix.pop_back();
+        const auto most = std::ranges::max(impact.refusals, {}, &checkers::AccessRefusal::times);
+        std::string fix = as_sentence(most.remedy);
+        if (most.has_command && fix.size() > most.remedy.size()) fix.pop_back();
         if (!fix.empty()) all.push_back({fix, kNotTested});
     }
     for (const checkers::Obstacle* each : main_obstacles(run.verdict, headline)) {
@@ -197,17 +216,14 @@ void add_other_advice(std::vector<AdviceText>& all, const RunSummary& run,
     const checkers::CaveatInfo* caveat = headline.about ? headline.about->caveat : nullptr;
     if (caveat && (all.size() == count || caveat->kind == checkers::CaveatKind::kKafkaBug))
         add_known_cause(all, run, *caveat);
-    constexpr std::pair<ClientErrorKind, std::string_view> kAdviceForErrors[] = {
-        {ClientErrorKind::kAborted,
-         "Kafka reports such sends as failed by design. If {} must not see these errors, call "
-         "flush() before it aborts."},
-        {ClientErrorKind::kReplaced,
-         "If {} is meant to continue, give the newer producer its own transactional.id."}};
-    for (const auto& [kind, words] : kAdviceForErrors) {
-        const auto* error = sim::find_by(impact.client_errors, kind, &checkers::ClientError::kind);
-        if (error && headline.is_about_service)
-            all.push_back({fmt::format(fmt::runtime(words), error->client), kNotTested});
-    }
+    const auto* error = sim::find_by(impact.client_errors, ClientErrorKind::kReplaced,
+                                     &checkers::ClientError::kind);
+    if (error && headline.is_about_service)
+        all.push_back(
+            {fmt::format(
+                 "If {} is meant to continue, give the newer producer its own transactional.id.",
+                 error->client),
+             kNotTested});
 }
 
 /// Says so if no setting reduces the main problem.

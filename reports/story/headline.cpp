@@ -47,7 +47,8 @@ constexpr ImpactWords kImpactWords[] = {
 
 const ImpactWords& words_of_impact(const ImpactTotal& impact) {
     std::string_view property = impact.property;
-    if (impact.what == checkers::kAbortedButRead) property = "isolation.read-committed";
+    if (impact.unit == checkers::ImpactUnit::kAbortedTransactions)
+        property = "isolation.read-committed";
     return *std::ranges::find_if(kImpactWords, [&](const ImpactWords& each) {
         return each.impact == impact.impact && (each.property.empty() || each.property == property);
     });

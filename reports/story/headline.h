@@ -4,6 +4,7 @@
 
 #include "checkers/verdict.h"
 #include "reports/document/document.h"
+#include "sim/sentence.h"
 
 namespace assize::reports {
 
@@ -14,8 +15,8 @@ using checkers::kOrdinaryFailover;
 /// An expected effect changes only the outcome.
 struct Headline {
     Tone tone = Tone::kGood;
-    std::string label;     // For example, "DATA LOST" or "PASSED".
-    std::string sentence;  // "76 of 1,274 acknowledged records in topic orders"
+    std::string label;       // For example, "DATA LOST" or "PASSED".
+    sim::Sentence sentence;  // "76 of 1,274 acknowledged records in topic orders"
     const checkers::PropertyVerdict* about = nullptr;  // The guarantee concerned, if any.
     const checkers::ImpactTotal* impact = nullptr;     // The records concerned, if any.
     const checkers::LimitVerdict* limit = nullptr;     // The limit that is exceeded, if any.

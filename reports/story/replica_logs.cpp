@@ -49,7 +49,7 @@ void apply_to_replica(ReplicaLog& replica, const StoryEvents& events, std::size_
 
 std::map<std::string, ReplicaLog> replica_logs_after(const StoryEvents& events, std::size_t last) {
     std::map<std::string, ReplicaLog> replicas;
-    if (events.log.outline()) return replicas;
+    if (events.log.outline() || !events.log.name_of(model::BatchAppended::kName)) return replicas;
     for (const std::size_t event : events.of(
              {model::BatchAppended::kName, model::HighWatermarkMoved::kName,
               model::LogTruncated::kName, model::LogStartMoved::kName, model::LogLoaded::kName,

@@ -31,7 +31,7 @@ struct ReplicaLog {
 
 /// Returns each broker's replica of the story's partition, as it was after the event `last`. A
 /// broker that is down keeps the log that it had when it stopped. The result is empty for an
-/// excerpt of a long run, because an excerpt is missing some appends.
+/// excerpt of a long run, and for real nodes, because their events are missing appends.
 std::map<std::string, ReplicaLog> replica_logs_after(const StoryEvents& events, std::size_t last);
 
 }  // namespace assize::reports

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <set>
 #include <tuple>
@@ -51,9 +52,7 @@ private:
     static constexpr std::int64_t kRecordsOfLoad = 10'000;
 
     bool is_told(std::string_view clause) const {
-        if (clause.empty()) return false;
-        const std::string capitalised = as_sentence(clause).substr(0, clause.size());
-        return told_.find(clause) != told_.npos || told_.find(capitalised) != told_.npos;
+        return !clause.empty() && is_said_in(told_, clause);
     }
 
     /// Starts a paragraph.
@@ -94,7 +93,8 @@ private:
         const bool is_cause_a_wait = is_explained_by(waits, *outage);
         if (!is_cause_a_wait) append(outage->cause);
         for (const checkers::Outage* each : waits) {
-            if (outage->kind && !is_told(each->cause)) append(in_words(*each));
+            if (outage->kind && !(is_told(each->cause) && is_told(each->what)))
+                append(in_words(*each));
         }
     }
 
@@ -149,7 +149,7 @@ private:
     /// clients.
     void add_errors() {
         const auto kind = [](const checkers::ClientError& each) {
-            return std::tie(each.call, each.error, each.cause);
+            return std::array<std::string_view, 3>{each.call, each.error, each.cause};
         };
         std::vector<std::string> clauses;
         for (const checkers::ClientError& first : impact_.client_errors) {

@@ -92,6 +92,8 @@ constexpr StepWords kStepSentences[] = {
     {sim::ProcessDied::kName, "", "{who} stops ({death:words})"},
     {model::BrokerFencingChanged::kName, "reason=broker_fenced",
      "the controller fences {broker:node}", kMinor},
+    {model::BrokerFencingChanged::kName, "reason=polled",
+     "the cluster no longer lists {broker:node} as a live broker", kMinor},
     {model::BrokerFencingChanged::kName, "", "the controller fences {broker:node} ({reason:words})",
      kMinor},
     {model::ControllerActivated::kName, "", "{who} becomes the active controller", kMinor},
@@ -124,6 +126,7 @@ constexpr StepWords kStepSentences[] = {
      "{position_after}"},
     {model::ConsumerPositionSet::kName, "",
      "{who} moves to offset {position_after} of {partition} ({reason:words})"},
+    {model::ConsumerRebalanceBegan::kName, "", "{who} starts a rebalance ({reason})"},
     {model::PartitionAssigned::kName, "",
      "{who} gets {partition} in generation {generation} of its group"},
     {model::PartitionRevoked::kName, "lost=true", "{who} learns that it has lost {partition}"},
@@ -193,6 +196,8 @@ constexpr StepWords kStepSentences[] = {
      "the grace period ends before {who} has shut down, so it gets SIGKILL"},
     {model::NodeKilled::kName, "", "{who} fails its {reason:words}, and is killed"},
     {model::NodeRolled::kName, "", "{who} is stopped before {previous} has caught up"},
+    {model::ProcessingFailed::kName, "reaction=skip",
+     "{who} fails to process offset {offset} of {partition}, and skips it"},
     {model::ProcessingFailed::kName, "", "{who} fails to process offset {offset} of {partition}"},
     {model::OffsetReset::kName, "",
      "the committed offset of {partition} changes[ from {from}] to {to}"},
@@ -246,7 +251,7 @@ EventSentence main_sentence(const StoryEvents& events, std::size_t event,
     for (const StepWords& words : kStepSentences) {
         if (!applies_to(words, events.log, event, step.kind)) continue;
         const std::string text = fill(words.sentence, events.describer, event);
-        if (step.offset < 0) return {text, words.rank};
+        if (step.offset < 0 && step.record.empty()) return {text, words.rank};
         return {with_matches(text, {step.record, std::to_string(step.offset)}), words.rank};
     }
     const std::string who = events.describer.who(event);

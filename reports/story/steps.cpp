@@ -45,7 +45,8 @@ public:
         // If there are enough steps, drop the step about the read at the end of the run. That read
         // only confirms what the other steps show.
         if (candidates_.size() > kStepsEnough && candidates_.back().rank == StepRank::kMinor &&
-            candidates_.back().step.process.starts_with("reader-"))
+            model::role_of_process(candidates_.back().step.process) ==
+                model::ProcessRole::kFinalReader)
             candidates_.pop_back();
         while (candidates_.size() > Story::kStepsMost) shorten();
         for (Candidate& each : candidates_) story.steps.push_back(std::move(each.step));
@@ -105,7 +106,9 @@ private:
             if (kind == model::FaultBegan::kName) continue;
             EventSentence sentence = event_sentence(events_, event, &role);
             if (const Fault* fault = fault_behind(event)) {
-                remark_about(*fault) += sentence.remark;
+                // The remark refers to a record whose step a story about an outage may leave out.
+                remark_about(*fault) +=
+                    headline_.is_about_service ? "" : std::string(sentence.remark);
                 continue;
             }
             if (kind.ends_with("_awaited"))
@@ -159,6 +162,16 @@ private:
         return std::ranges::any_of(before, matters) || std::ranges::any_of(after, matters);
     }
 
+    /// A coordinator that wakes up from a pause may remove members, but that has no effect.
+    bool is_by_replaced_coordinator(std::size_t event) const {
+        const EventLog& log = events_.log;
+        return std::ranges::any_of(events_.outage->events, [&](sim::EventId id) {
+            const auto start = log.find(id);
+            return start && *start < event && log.is<model::CoordinatorLoaded>(*start) &&
+                   log.process_of(*start) != log.process_of(event);
+        });
+    }
+
     /// Returns true if an event during the outage belongs to the state that caused the outage.
     bool is_part_of_outage(std::size_t event) const {
         using enum checkers::OutageKind;
@@ -166,14 +179,20 @@ private:
         const std::optional<checkers::OutageKind> kind = events_.outage->kind;
         const bool is_of_group =
             kind == kDeadMember || kind == kRebalance || kind == kNoGroupCoordinator;
+        // Real nodes do not show a stalled ISR, but only the client's wait for the leader.
+        const bool may_be_stalled = !kind && !run_.verdict.not_checked.empty() &&
+                                    events_.outage->longest_request > sim::Duration::zero();
         const bool is_of_partition =
-            kind == kNoLeader || kind == kBelowMinIsr || kind == kStalledIsr;
+            kind == kNoLeader || kind == kBelowMinIsr || kind == kStalledIsr || may_be_stalled;
         if (log.is<model::BrokerFencingChanged>(event)) {
-            return kind && events_.describer.flag(&model::BrokerFencingChanged::fenced, event) &&
-                   is_in_cause(events_.number(event, &model::BrokerFencingChanged::broker));
+            return events_.describer.flag(&model::BrokerFencingChanged::fenced, event) &&
+                   (may_be_stalled || (kind && is_in_cause(events_.number(
+                                                   event, &model::BrokerFencingChanged::broker))));
         }
         if (log.is<model::GroupMemberRemoved>(event))
-            return is_of_group && events_.outage->client == "group " + events_.text(event, "group");
+            return is_of_group &&
+                   events_.outage->client == "group " + events_.text(event, "group") &&
+                   !is_by_replaced_coordinator(event);
         if (log.is<model::ControllerActivated>(event))
             return kind && std::ranges::count(parts_of_outage(), kNoController,
                                               &checkers::Outage::kind) > 0;
@@ -227,6 +246,8 @@ private:
         if (!outage) return;
         const auto& reads = run_.verdict.run_impact.longest_read_outage;
         const bool is_read = reads && outage == &*reads;
+        // The log of a real node is read every 10 ms.
+        const auto delay = sim::Duration::milliseconds(run_.target ? 10 : 0);
         std::map<std::string_view, int> of_kind;
         for (const std::size_t event :
              events_.of({model::BrokerFencingChanged::kName, model::ControllerActivated::kName,
@@ -234,7 +255,7 @@ private:
                          model::IsrCommitted::kName, model::GroupMemberRemoved::kName,
                          model::PartitionAssigned::kName})) {
             const sim::Instant at = events_.log[event].at;
-            if (at < outage->span.from || at > outage->span.to) continue;
+            if (at < outage->span.from || at > outage->span.to + delay) continue;
             if (is_part_of_outage(event) && ++of_kind[events_.log.kind_of(event)] <= 2)
                 add(event, event_sentence(events_, event));
         }
@@ -295,7 +316,7 @@ private:
         for (const std::size_t event : events_.of({sim::ProcessDied::kName})) {
             const std::string_view name = events_.log.process_of(event);
             if (candidates_.size() >= Story::kStepsMost) return;
-            if (!name.starts_with("broker-") && !name.starts_with("controller-")) continue;
+            if (!is_node(model::role_of_process(name))) continue;
             if (has_only_unneeded_faults(name)) continue;
             const auto is_its_own = [&](std::size_t each) {
                 return events_.log.process_of(each) == name &&
@@ -491,7 +512,9 @@ private:
 
     void join_continuations() {
         for (std::size_t i = candidates_.size(); i-- > 1;) {
-            if (candidates_[i].rank == StepRank::kContinues && gap_before(i) < kMoment) join(i);
+            if (candidates_[i].rank == StepRank::kContinues && gap_before(i) < kMoment &&
+                candidates_[i - 1].step.faults.empty())
+                join(i);
         }
     }
 

@@ -45,7 +45,7 @@ void add_cause(Sentences& all, const Headline& headline) {
     const PropertyVerdict* about = headline.about;
     if (!about || !about->has_violation() || headline.limit) return;
     if (about->caveat) {
-        if (about->reason != headline.sentence) add_sentence(all, about->reason);
+        if (!repeats(about->reason, headline.sentence)) add_sentence(all, about->reason);
         all.push_back(caveat_sentence(*about->caveat) + " " + as_sentence(about->caveat->summary));
     } else if (about->promise == checkers::Promise::kPromised) {
         add_sentence(all, "this violates the guarantee " + about->name);
@@ -110,7 +110,7 @@ void add_other_effects(Sentences& all, const checkers::Verdict& verdict, const H
 void add_unknowns(Sentences& all, const checkers::Verdict& verdict, const Headline& headline) {
     if (verdict.result != checkers::Result::kUndecided) return;
     const auto add = [&](const std::string& why) {
-        if (why != headline.sentence) add_sentence(all, "the result is undecided: " + why);
+        if (!repeats(why, headline.sentence)) add_sentence(all, "the result is undecided: " + why);
     };
     const auto* open = sim::find_where(
         verdict.properties, [&](const PropertyVerdict& each) { return is_open(verdict, each); });
@@ -174,6 +174,23 @@ void add_old_timestamps(Story& story, const checkers::Verdict& verdict, const St
                              "message.timestamp.type=LogAppendTime on the topic.",
                              kNotTested});
         return;
+    }
+}
+
+/// Adds the advice for a full disk, if the steps have one.
+void add_disk_space(Story& story, const StoryEvents& events) {
+    for (const StoryEvents::Fault& fault : events.faults) {
+        const auto has_it = [&](const StoryStep& each) {
+            return sim::contains(each.faults, fault.number);
+        };
+        if (!has_effect(story.headline) ||
+            events.text(fault.began, &model::FaultBegan::action) != "disk_full" ||
+            std::ranges::none_of(story.steps, has_it))
+            continue;
+        return story.advice.push_back(
+            {"Watch the free space of each log directory, and limit the topics with "
+             "retention.bytes. A node whose disk was full needs a restart.",
+             kNotTested});
     }
 }
 
@@ -254,11 +271,12 @@ Story make_story(const RunSummary& run, const StoryEvents& events) {
     // If the events that show the violation (its witness) are not available, the steps cannot
     // explain the violation. So we show the violation's summary instead.
     const checkers::PropertyVerdict* about = story.headline.about;
-    if (about && events.witness.empty() && told.find(about->summary) == std::string::npos)
+    if (about && events.witness.empty() && !is_said_in(told, about->summary))
         story.reasons.insert(story.reasons.begin(), as_sentence(about->summary));
     story.clients = seen_by_clients(run.verdict, told);
     story.advice = advice_for(run, story.headline);
     add_old_timestamps(story, run.verdict, events);
+    add_disk_space(story, events);
     return story;
 }
 

@@ -9,6 +9,7 @@
 #include "reports/story/headline.h"
 #include "reports/trace/event_log.h"
 #include "reports/trace/run_summary.h"
+#include "sim/sentence.h"
 
 namespace assize::reports {
 
@@ -17,7 +18,7 @@ struct StoryStep {
     /// The time in nanoseconds since the start of the faults phase. A scenario's `at` uses the same
     /// clock. Times before the faults phase are negative.
     std::int64_t at_ns = 0;
-    std::string sentence;      // One or more complete sentences.
+    sim::Sentence sentence;    // One or more complete sentences.
     std::string process = {};  // The process that acts in this step. Empty if no process acts.
     std::vector<sim::EventId> events = {};  // The events that the sentence describes.
     /// The faults that the sentence describes, as zero-based indexes into the plan.

@@ -7,6 +7,7 @@
 
 #include "model/facts.h"
 #include "reports/story/fault_words.h"
+#include "reports/timeline/process_spans.h"
 #include "reports/trace/timeline.h"
 #include "sim/facts.h"
 #include "sim/stable_sort.h"
@@ -27,93 +28,39 @@ int order_of_lane(std::string_view name) {
     return found == std::end(kLater) ? 0 : 1 + static_cast<int>(found - std::begin(kLater));
 }
 
-/// Follows the roles of processes through a log, and appends a span for each change.
-class RoleTracker {
-public:
-    RoleTracker(const StoryEvents& events, std::vector<StoryLane>& lanes)
-        : events_(events), lanes_(lanes) {}
+std::pair<std::string, Look> role_in_words(const ProcessSpan& span, const StoryEvents& events) {
+    using enum Timeline::LaneStateKind;
+    // A client exits by itself when it has finished.
+    const bool is_done = events.text(span.from, &sim::ProcessDied::death) == "returned" &&
+                         order_of_lane(events.log.process_of(span.from)) == 0;
+    if (is_done) return {"stopped", Look::kNeutral};
+    switch (span.state) {
+        case kDown: return {"down", Look::kDown};
+        case kPaused: return {"frozen", Look::kDown};
+        case kLeader:
+            return {span.leader_epoch < 0 ? "leader"
+                                          : fmt::format("leader, epoch {}", span.leader_epoch),
+                    Look::kLeader};
+        case kActive: return {"active controller", Look::kLeader};
+        case kOwner: return {"owns " + events.partition, Look::kLeader};
+        case kInSync: return {"in-sync follower", Look::kFollower};
+        case kOutOfSync: return {"follower, not in sync", Look::kNeutral};
+        default: return {"running", Look::kNeutral};
+    }
+}
 
-    void run() {
-        for (const std::size_t event : events_.of(
-                 {sim::ProcessStarted::kName, sim::ProcessDied::kName, sim::ProcessPaused::kName,
-                  sim::ProcessResumed::kName, model::ControllerActivated::kName,
-                  model::ControllerResigned::kName, model::BecameLeader::kName,
-                  model::BecameFollower::kName, model::ReplicaStopped::kName,
-                  model::IsrCommitted::kName, model::PartitionChanged::kName,
-                  model::PartitionAssigned::kName, model::PartitionRevoked::kName})) {
-            take(event);
-            for (StoryLane& lane : lanes_) extend(lane, events_.time(event) - events_.origin_ns);
+void add_roles(std::vector<StoryLane>& lanes, const StoryEvents& events) {
+    auto spans = process_spans(events.log, events.describer, events.partition);
+    const std::int64_t end_of_run = events.time(events.log.size() - 1) - events.origin_ns;
+    for (StoryLane& lane : lanes) {
+        for (const ProcessSpan& each : spans[lane.name]) {
+            const std::int64_t from = events.time(each.from) - events.origin_ns;
+            const auto [text, look] = role_in_words(each, events);
+            if (!lane.spans.empty()) lane.spans.back().to = from;
+            lane.spans.push_back({from, end_of_run, text, look});
         }
     }
-
-private:
-    struct State {
-        bool is_down = false;
-        bool is_paused = false;
-        std::string role = {};
-        std::int64_t broker = -1;  // The broker id. Set only for a follower.
-    };
-
-    void take(std::size_t event) {
-        const std::string_view kind = events_.log.kind_of(event);
-        State& state = states_[std::string(events_.log.process_of(event))];
-        // Clients exit by themselves at the end of a run. Show such a client as stopped, not as
-        // down.
-        const bool is_done = events_.text(event, &sim::ProcessDied::death) == "returned" &&
-                             order_of_lane(events_.log.process_of(event)) == 0;
-        if (is_done) {
-            state = {.role = "stopped"};
-            return;
-        }
-        if (kind == sim::ProcessStarted::kName || kind == sim::ProcessDied::kName)
-            state = {kind == sim::ProcessDied::kName};
-        if (kind == sim::ProcessPaused::kName || kind == sim::ProcessResumed::kName)
-            state.is_paused = kind == sim::ProcessPaused::kName;
-        const bool is_controller = events_.log.process_of(event).starts_with("controller");
-        if (kind.starts_with("controller_") && is_controller)
-            state.role = kind == model::ControllerActivated::kName ? "active controller" : "";
-        if (kind.starts_with("process_") || kind.starts_with("controller_") ||
-            events_.describer.partition_of(event) != events_.partition)
-            return;
-        if (const auto isr = events_.log.numbers(event, "isr"))
-            isr_.assign(isr->begin(), isr->end());
-        if (kind == model::IsrCommitted::kName || kind == model::PartitionChanged::kName) return;
-        state.broker = kind == model::BecameFollower::kName
-                           ? events_.number(event, &model::BecameFollower::broker)
-                           : -1;
-        state.role = kind == model::BecameLeader::kName
-                         ? fmt::format("leader, epoch {}",
-                                       events_.number(event, &model::BecameLeader::leader_epoch))
-                     : kind == model::PartitionAssigned::kName ? "owns " + events_.partition
-                                                               : "";
-    }
-
-    std::pair<std::string, Look> role_of(const State& state) const {
-        if (state.is_down) return {"down", Look::kDown};
-        if (state.is_paused) return {"frozen", Look::kDown};
-        if (state.broker >= 0) {
-            if (sim::contains(isr_, state.broker)) return {"in-sync follower", Look::kFollower};
-            return {"follower, not in the ISR", Look::kNeutral};
-        }
-        if (state.role.empty()) return {"running", Look::kNeutral};
-        return {state.role, state.role == "stopped" ? Look::kNeutral : Look::kLeader};
-    }
-
-    void extend(StoryLane& lane, std::int64_t now) {
-        const auto state = states_.find(lane.name);
-        if (state == states_.end()) return;
-        const auto [text, look] = role_of(state->second);
-        if (!lane.spans.empty() && lane.spans.back().text == text) return;
-        if (!lane.spans.empty()) lane.spans.back().to = now;
-        const std::int64_t end_of_run = events_.time(events_.log.size() - 1) - events_.origin_ns;
-        lane.spans.push_back({now, end_of_run, text, look});
-    }
-
-    const StoryEvents& events_;
-    std::vector<StoryLane>& lanes_;
-    std::map<std::string, State> states_;
-    std::vector<std::int64_t> isr_;
-};
+}
 
 StoryLane& lane_named(std::vector<StoryLane>& lanes, std::string_view name) {
     const auto found = std::ranges::find(lanes, name, &StoryLane::name);
@@ -171,7 +118,8 @@ std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& ver
             return std::ranges::count(each.steps, i);
         };
         const std::string& process = story.steps[i].process;
-        const bool is_users = !process.empty() && !process.starts_with("reader-");
+        const bool is_users =
+            !process.empty() && model::role_of_process(process) != model::ProcessRole::kFinalReader;
         if (std::ranges::none_of(faults, has_it))
             lane_named(lanes, is_users ? process : kClusterLane).steps.push_back(i);
     }
@@ -194,7 +142,7 @@ std::vector<StoryLane> lanes_of(const Story& story, const checkers::Verdict& ver
     sim::stable_sort(lanes, {}, [](const StoryLane& each) {
         return std::pair(order_of_lane(each.name), each.name);
     });
-    RoleTracker(events, lanes).run();
+    add_roles(lanes, events);
     for (StoryLane& lane : lanes) {
         if (!shows_outage || lane.name != outage->client) continue;
         const auto time = [&](sim::Instant at) {

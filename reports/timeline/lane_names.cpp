@@ -1,5 +1,6 @@
 #include "reports/timeline/lane_names.h"
 
+#include "model/facts.h"
 #include "reports/timeline/cause_rules.h"
 
 namespace assize::reports {
@@ -11,7 +12,7 @@ constexpr std::string_view kTransactionLane = "transaction ";
 constexpr std::string_view kPartitionLane = "partition ";
 
 bool is_broker(std::string_view process) {
-    return process.starts_with("broker-");
+    return model::role_of_process(process) == model::ProcessRole::kBroker;
 }
 
 }  // namespace
@@ -29,8 +30,10 @@ std::string LaneNames::of_partition(std::string_view partition) {
 }
 
 Timeline::Role LaneNames::role_of(std::string_view lane) {
-    if (lane.starts_with("controller-")) return Timeline::Role::kController;
-    if (lane.starts_with("zookeeper-")) return Timeline::Role::kZooKeeper;
+    if (model::role_of_process(lane) == model::ProcessRole::kController)
+        return Timeline::Role::kController;
+    if (model::role_of_process(lane) == model::ProcessRole::kZooKeeper)
+        return Timeline::Role::kZooKeeper;
     if (is_broker(lane)) return Timeline::Role::kBroker;
     if (lane.starts_with(kGroupLane)) return Timeline::Role::kGroup;
     if (lane.starts_with(kTransactionLane)) return Timeline::Role::kTransaction;

@@ -6,6 +6,7 @@
 #include <set>
 #include <tuple>
 
+#include "model/facts.h"
 #include "sim/stable_sort.h"
 
 namespace assize::reports {
@@ -30,9 +31,9 @@ int place_of(std::string_view process) {
         case Timeline::Role::kGroup: return 6;
         case Timeline::Role::kClient: break;
     }
-    if (process.starts_with("consumer") || process.starts_with("share-consumer")) return 7;
-    if (process.starts_with("reader")) return 8;
-    return process.starts_with("producer") ? 1 : 0;
+    if (model::role_of_process(process) == model::ProcessRole::kConsumer) return 7;
+    if (model::role_of_process(process) == model::ProcessRole::kFinalReader) return 8;
+    return model::role_of_process(process) == model::ProcessRole::kProducer ? 1 : 0;
 }
 
 void count(Uses& uses, std::string_view process, bool is_needed) {

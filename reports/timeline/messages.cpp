@@ -37,7 +37,7 @@ Messages::Messages(const EventLog& log, const Describer& describer)
         if (log.is<sim::FrameDelayed, sim::FrameHeld, sim::FrameDropped, sim::FrameCorrupted>(i))
             learn_fault(i);
         if (log.is<model::BecameLeader, model::FetcherStarted, model::BecameFollower,
-                   model::ControllerActivated, model::PartitionChanged>(i))
+                   model::ControllerActivated>(i))
             learn_leader(i);
     }
     for (const auto& [arrival, sending] : describer.zookeeper().sendings()) {
@@ -114,14 +114,10 @@ void Messages::learn_leader(std::size_t index) {
         leaders_[{"", partition}].push_back({index, process});
         return;
     }
-    const auto leader = log_.number(index, &model::PartitionChanged::leader);
+    const auto leader = log_.number(index, &model::BecameFollower::leader);
     const auto node = describer_.nodes().find(leader.value_or(-1));
     if (node == describer_.nodes().end()) return;
-    if (!log_.is<model::PartitionChanged>(index)) {
-        leaders_[{std::string(process), partition}].push_back({index, node->second});
-    } else if (log_.text(index, &model::PartitionChanged::reason) == "polled") {
-        leaders_[{"", partition}].push_back({index, node->second});
-    }
+    leaders_[{std::string(process), partition}].push_back({index, node->second});
 }
 
 // --- Queries.

@@ -50,6 +50,9 @@ void ReplicaHistory::take(std::size_t index) {
         state_.log_end = number(&model::LogTruncated::to);
         state_.high_watermark = number(&model::LogTruncated::high_watermark);
     }
+    // A real broker does not log its appends.
+    if (kind == model::BecameFollower::kName && state_.log_end)
+        state_.log_end = number(&model::BecameFollower::log_end);
     if (kind == model::LogRestarted::kName) state_.log_end = number(&model::LogRestarted::at);
     if (kind == model::HighWatermarkMoved::kName)
         state_.high_watermark = number(&model::HighWatermarkMoved::to);

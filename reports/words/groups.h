@@ -34,6 +34,9 @@ inline constexpr EventWords kGroupWords[] = {
      "commit of @{offset} unknown", Mark::kUnknown, kHigh, kOwnership, "{error}"},
 
     {CoordinatorLoaded::kName, "groups=0", "", "coordinator", Mark::kGroup},
+    {CoordinatorLoaded::kName, "groups=-1",
+     "is the coordinator for {partition} in epoch {coordinator_epoch}", "coordinator",
+     Mark::kGroup},
     {CoordinatorLoaded::kName, "",
      "is the coordinator for {partition} in epoch {coordinator_epoch}, groups: {groups}",
      "coordinator", Mark::kGroup, kHigh, kGroup, "epoch {coordinator_epoch}"},

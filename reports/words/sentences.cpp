@@ -17,6 +17,11 @@ std::string as_sentence(std::string_view clause) {
     return sentence.ends_with('.') ? sentence : sentence + ".";
 }
 
+bool is_said_in(std::string_view text, std::string_view clause) {
+    const std::string capitalised = as_sentence(clause).substr(0, clause.size());
+    return text.find(clause) != text.npos || text.find(capitalised) != text.npos;
+}
+
 std::string listed(const std::vector<std::string>& names) {
     std::string text;
     for (std::size_t i = 0; i < names.size(); ++i)

@@ -12,6 +12,9 @@ namespace assize::reports {
 /// first word is a name or a setting, such as broker-1 or acks=all. An empty text stays empty.
 std::string as_sentence(std::string_view clause);
 
+/// Returns true if `text` contains the clause. Use this only to leave out a repetition.
+bool is_said_in(std::string_view text, std::string_view clause);
+
 /// Returns "a", "a and b", or "a, b and c".
 std::string listed(const std::vector<std::string>& names);
 

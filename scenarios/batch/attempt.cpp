@@ -102,6 +102,7 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     if (result.crash) outcome.failures = {crash_failure(*result.crash)};
     if (result.crash) return end(kCrashed);
     if (result.stopped_early && outcome.failures.empty()) {
+        if (result.livelock) outcome.undecided = "it was in a livelock";
         return end(kOverLimit,
                    result.livelock.value_or("it took more events or virtual time than a run may"));
     }
@@ -115,6 +116,7 @@ void set_ending(Outcome& outcome, const RunResult& result) {
     // The run has no failure, so it is either inconclusive or has passed. This includes a run whose
     // plan expects a violation that did not occur, unless Judged::kAsRun made that a failure.
     const std::string why = checkers::why_undecided(result.verdict);
+    outcome.undecided = checkers::undecided_check(result.verdict);
     end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
 }
 

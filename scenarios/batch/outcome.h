@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "scenarios/run/run.h"
+#include "sim/sentence.h"
 
 namespace assize::scenarios {
 
@@ -48,7 +49,7 @@ struct Outcome {
         kInternalError,  // An assertion of a checker failed: see `failures`.
     };
     Ending ending = Ending::kNoVerdict;
-    std::string why = {};  // The reason if the run is inconclusive or incomplete.
+    sim::Sentence why = {};  // The reason if the run is inconclusive or incomplete.
     std::uint64_t trace_hash = 0;
     std::vector<Failure> failures = {};    // The most important failure comes first.
     std::vector<std::string> probes = {};  // The coverage probes and races that the run reached.
@@ -66,6 +67,8 @@ struct Outcome {
     /// The guarantees that the run could neither confirm nor refute, whether or not the settings
     /// promise them. Failure::signature is not set in these entries.
     std::vector<Failure> doubts = {};
+    /// The guarantee or the limit that `why` is about, if any. A hunt groups its runs by this name.
+    std::string undecided = {};
 
     /// Returns true if the run reached its end and was checked.
     bool has_verdict() const {

@@ -19,15 +19,23 @@ MinimisedFaults minimise_by_reruns(const Plan& plan, const FaultSet& faults, Rer
     });
 }
 
+/// Returns true if the plan has the effect with each of the first other timings.
+bool recurs(const Plan& plan, std::size_t timings, Reruns& reruns) {
+    const auto plan_at = [&](std::size_t i) { return reruns.with_other_timing(plan, i + 1); };
+    return std::ranges::all_of(reruns.run_each(timings, plan_at), &Rerun::shows_same_effect);
+}
+
 }  // namespace
 
 std::optional<std::vector<std::int64_t>> faults_needed_for(const Plan& plan, Reruns reruns) {
-    constexpr std::uint64_t kOtherTimings = 2;
+    constexpr std::uint64_t kOtherTimings = 2, kTimingsOfRareEffect = 8;
     auto [faults, is_minimal] = minimise_by_reruns(plan, faults_by_time(plan), reruns);
     if (!is_minimal) return std::nullopt;
     // Even a harmless fault changes the timing of all later events, and the effect of another fault
     // may depend on that timing. Such a fault is not needed if chance can replace it.
-    for (std::uint64_t number = 1; number <= kOtherTimings && faults.size() > 1; ++number) {
+    for (std::uint64_t number = 1; number <= kTimingsOfRareEffect && faults.size() > 1; ++number) {
+        if (number == kOtherTimings + 1 && recurs(with_only(plan, faults), kOtherTimings, reruns))
+            break;
         auto fewer = minimise_by_reruns(reruns.with_other_timing(plan, number), faults, reruns);
         // The first search has shown that this very run needs a fault.
         if (!fewer.faults.empty()) faults = std::move(fewer.faults);

@@ -21,6 +21,9 @@ public:
         : advice_(advice), scenario_(scenario) {}
 
     SetArguments write() && {
+        if (advice_.key == "members") return add_members();
+        if (advice_.key == "dead-letter topic") return add_dead_letter_topic();
+        if (advice_.key.ends_with("_byte_rate")) return raise_quota();
         change_cluster();
         for (std::size_t i = 0; i < scenario_.topics.size(); ++i)
             change_topic(fmt::format("topic.{}", i), scenario_.topics[i]);
@@ -41,6 +44,8 @@ private:
         set(table, advice_.key, advice_.proposed);
         if (advice_.key == "enable.idempotence" && advice_.proposed == "true")
             set(table, "acks", "all");
+        if (advice_.key == "socket.connection.setup.timeout.max.ms")
+            set(table, "socket.connection.setup.timeout.ms", advice_.proposed);
     }
     std::int32_t number() const {
         return sim::parse_number<std::int32_t>(advice_.proposed).value_or(0);
@@ -71,6 +76,58 @@ private:
         return ids;
     }
 
+    /// Only the last table of consumers can grow, because the others would rename the later ones.
+    SetArguments add_members() {
+        const std::int32_t more =
+            number() - sim::parse_number<std::int32_t>(advice_.present).value_or(0);
+        const auto& consumers = scenario_.consumers;
+        if (!consumers.empty() && advice_.where == "group " + consumers.back().group.value_or(""))
+            set(fmt::format("consumer.{}", consumers.size() - 1), "count",
+                std::to_string(consumers.back().count + more));
+        for (std::size_t i = 0; i < scenario_.pipelines.size(); ++i) {
+            if (advice_.where == "group " + scenario_.pipelines[i].group)
+                set(fmt::format("pipeline.{}", i), "workers", advice_.proposed);
+        }
+        return arguments_;
+    }
+
+    SetArguments add_dead_letter_topic() {
+        constexpr const char* kName = "dead-letters";
+        bool needs_topic = false;
+        for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
+            const auto* poison = std::get_if<fault::Poison>(&scenario_.faults[i].action);
+            if (!poison || poison->policy == model::PoisonPolicy::kDeadLetter) continue;
+            set(fmt::format("fault.{}.poison", i), "policy", "dead_letter");
+            if (poison->dead_letter_topic) continue;
+            set(fmt::format("fault.{}.poison", i), "dead_letter_topic", kName);
+            needs_topic = true;
+        }
+        if (needs_topic && !sim::find_by(scenario_.topics, kName, &TopicPlan::name))
+            set(fmt::format("topic.{}", scenario_.topics.size()), "name", kName);
+        return arguments_;
+    }
+
+    SetArguments raise_quota() {
+        const auto covers = [](const std::optional<std::string>& entity, const std::string& name) {
+            return !entity || entity == kDefaultEntity || entity == name;
+        };
+        const auto raise = [&](const std::string& table, const QuotaPlan& quota) {
+            const auto& [user, client_id] = advice_.identity;
+            if (!covers(quota.user, user) || !covers(quota.client_id, client_id)) return;
+            for (const auto& [key, rate] : quota.rates()) {
+                if (advice_.key == key && rate && std::to_string(*rate) == advice_.present)
+                    set(table, key, advice_.proposed + "B/s");
+            }
+        };
+        for (std::size_t i = 0; i < scenario_.security.quotas.size(); ++i)
+            raise(fmt::format("security.quota.{}", i), scenario_.security.quotas[i]);
+        for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
+            if (const auto* quota = std::get_if<fault::SetQuota>(&scenario_.faults[i].action))
+                raise(fmt::format("fault.{}.set_quota", i), quota->table);
+        }
+        return arguments_;
+    }
+
     void change_cluster() {
         const std::string& key = advice_.key;
         if (key == "controller.quorum.voters") {
@@ -93,6 +150,21 @@ private:
         }
     }
 
+    /// Changes the topic's table, or the operator's actions if the present value comes from one.
+    void change_config(const std::string& table, const TopicPlan& topic) {
+        std::vector<std::string> actions;
+        bool is_by_operator = false;
+        for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
+            const auto* change = std::get_if<fault::AlterTopic>(&scenario_.faults[i].action);
+            const std::string* value = change ? sim::lookup(change->config, advice_.key) : nullptr;
+            if (!value || change->topic != topic.name) continue;
+            actions.push_back(fmt::format("fault.{}.alter_topic", i));
+            is_by_operator |= *value == advice_.present;
+        }
+        for (const std::string& each : is_by_operator ? actions : std::vector{table})
+            set_in(each + ".config");
+    }
+
     void change_topic(const std::string& table, const TopicPlan& topic) {
         if (advice_.where != "topic " + topic.name) return;
         std::set<std::int32_t> brokers;
@@ -100,7 +172,7 @@ private:
             set(table, "replication_factor", advice_.proposed);
             brokers = grow(Roles::kBroker);
         } else if (advice_.key != "replicas") {
-            return set_in(table + ".config");
+            return change_config(table, topic);
         }
         for (std::size_t i = 0; i < topic.assignment.size(); ++i) {
             std::vector<std::int32_t> replicas = topic.assignment[i];
@@ -121,6 +193,8 @@ private:
                        const std::vector<std::string>& names) {
         auto first = names.begin();
         for (std::size_t i = 0; i < tables.size(); first += tables[i++].count) {
+            // In one group, the consumers of a table would no longer each read everything.
+            if (advice_.key == "group.id" && tables[i].count > 1) continue;
             if (std::count(first, first + tables[i].count, advice_.where) > 0)
                 change_client(fmt::format("{}.{}", kind, i), *first);
         }
@@ -130,6 +204,11 @@ private:
         if (advice_.key == "commitSync()" || advice_.key == "enable.auto.commit") {
             set(table, "commit", "after");
             set(table, "concurrent", "false");
+        } else if (advice_.key == "group.id") {
+            set(table, "group", first_name);
+            set(table, "commit", "after");
+        } else if (advice_.key == "flush()") {
+            set(table, "flush_before_abort", "true");
         } else if (advice_.key == "group.instance.id") {
             set(table + ".config", advice_.key, first_name);
         } else {

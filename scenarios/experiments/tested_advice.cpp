@@ -30,7 +30,11 @@ std::vector<std::vector<Advice>> changes_in(const std::vector<Advice>& advice,
         change.push_back(each);
         // The arguments also change the other clients of the same table, so name them too.
         const std::vector<std::string> clients = format::names_of_clients(scenario);
-        if (each.set.empty() || !sim::contains(clients, each.where)) continue;
+        const auto changes_table = [](const std::string& argument) {
+            return !argument.starts_with("fault.") && !argument.starts_with("security.");
+        };
+        if (each.set.empty() || !changes_table(each.set[0]) || !sim::contains(clients, each.where))
+            continue;
         for (const std::string& name : clients) {
             Advice other = each;
             other.where = name;
@@ -46,6 +50,11 @@ std::vector<std::vector<Advice>> changes_in(const std::vector<Advice>& advice,
 std::optional<EffectKind> reduced_problem(const std::vector<EffectKind>& problems,
                                           const EffectSizes& before, const EffectSizes& after) {
     for (const EffectKind problem : problems) {
+        // A reader that is stuck gains nothing if it receives the same records sooner.
+        const bool is_of_reader =
+            problem == EffectKind::kReadOutageMs || problem == EffectKind::kLagMs;
+        if (is_of_reader && after[EffectKind::kStuck] > 0 && after[EffectKind::kLagMs] > 0)
+            continue;
         const auto is_worse = [&](EffectKind kind) {
             const bool matters = kind <= problem || kind == EffectKind::kViolations ||
                                  (is_duration(kind) && is_duration(problem));
@@ -57,6 +66,16 @@ std::optional<EffectKind> reduced_problem(const std::vector<EffectKind>& problem
             return problem;
     }
     return std::nullopt;
+}
+
+/// Advice may change the settings in a fault, such as a quota or the reaction to a poison record.
+bool is_same_fault(const FaultPlan& changed, FaultPlan original) {
+    const bool has_setting = std::holds_alternative<fault::AlterTopic>(original.action) ||
+                             std::holds_alternative<fault::SetQuota>(original.action) ||
+                             std::holds_alternative<fault::Poison>(original.action);
+    if (has_setting && changed.action.index() == original.action.index())
+        original.action = changed.action;
+    return changed == original;
 }
 
 class AdviceTester {
@@ -119,7 +138,8 @@ private:
         fix.plan = source_.load(fix.set);
         if (!fix.plan) fix.set.clear();
         // With more nodes, a scenario draws other random faults. Such a run would prove nothing.
-        if (fix.plan && fix.plan->faults != plan_.faults) fix.plan.reset();
+        if (fix.plan && !std::ranges::equal(fix.plan->faults, plan_.faults, is_same_fault))
+            fix.plan.reset();
         return fix;
     }
 

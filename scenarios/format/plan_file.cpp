@@ -86,6 +86,7 @@ ProducerScenario producer_table(const ProducerPlan& producer) {
     scenario.transactional_id = producer.transactions->transactional_id;
     scenario.records_per_transaction = producer.transactions->records;
     scenario.abort_ratio = producer.transactions->abort_ratio;
+    if (producer.transactions->flush_before_abort) scenario.flush_before_abort = true;
     return scenario;
 }
 

@@ -353,6 +353,8 @@ Fields<ProducerScenario> fields_of(TableOf<ProducerScenario>) {
             "records_per_transaction", "the number of records in a transaction; default: 10"),
         field<&P::abort_ratio, ChanceCodec>(
             "abort_ratio", "the share of transactions that the application aborts; default: 0%"),
+        field<&P::flush_before_abort, FlagCodec>(
+            "flush_before_abort", "it waits for its sends before such an abort; default: false"),
         field<&P::timestamps, OneOrListCodec<TimestampCodec>>(
             "timestamps",
             "of its records: a distance from its clock such as \"-2h\", or milliseconds since "
@@ -394,7 +396,8 @@ void validate_transactions(ParseContext& context, const Value& value,
         }
         return;
     }
-    for (const std::string_view key : {"records_per_transaction", "abort_ratio"}) {
+    for (const std::string_view key :
+         {"records_per_transaction", "abort_ratio", "flush_before_abort"}) {
         if (!value.has(key)) continue;
         context.refuse(location_of(value, key),
                        fmt::format("'{}' is for transactions: the key 'transactional_id' is "

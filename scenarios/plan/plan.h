@@ -135,6 +135,7 @@ struct TransactionsPlan {
     std::int32_t records = 10;  // The maximum number of records in one transaction.
     /// The share of transactions that the application aborts on purpose, without any error.
     sim::Chance abort_ratio = sim::Chance::never();
+    bool flush_before_abort = false;
     bool operator==(const TransactionsPlan&) const = default;
 };
 

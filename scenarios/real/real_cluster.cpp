@@ -15,6 +15,7 @@
 #include "scenarios/real/cold_start.h"
 #include "scenarios/real/inside/final_files.h"
 #include "scenarios/real/inside/log_tail.h"
+#include "scenarios/real/inside/logged_events.h"
 #include "scenarios/real/operations.h"
 #include "scenarios/real/polled_details.h"
 #include "scenarios/real/proxy/proxy.h"
@@ -94,7 +95,7 @@ public:
 
 private:
     void add_host(const std::string& name, const auto& node);
-    void emit_logged_errors(const std::string& node);
+    void emit_logged(const std::string& node);
     void write_clock();
     void note_overload();
     sim::Result<int, std::string> run_in_real_time(sim::Fiber& fiber, NodeProcess& jvm);
@@ -121,6 +122,7 @@ private:
     std::map<std::string, sim::Host*, std::less<>> hosts_;
     std::map<std::string, sim::Duration> start_ups_;
     std::map<std::string, LogTail, std::less<>> tails_;
+    std::map<std::string, LoggedEvents> logged_;
     std::set<std::string, std::less<>> shutting_down_;
     /// For each node that exited by itself, a description of its last exit.
     std::map<std::string, std::string> ended_by_itself_;
@@ -144,7 +146,10 @@ RealCluster::RealCluster(sim::Simulation& simulation, const Plan& plan,
       supervisor_(supervisor),
       view_(loop_, config_, distribution, nodes.addresses()),
       facts_(plan, *this) {
-    for (const model::NodeConfig& node : config_.nodes) add_host(node.name(), node);
+    for (const model::NodeConfig& node : config_.nodes) {
+        add_host(node.name(), node);
+        logged_.try_emplace(node.name(), simulation.trace(), node.id.value());
+    }
     auto servers = config_.ensemble.nodes;
     servers.resize(static_cast<std::size_t>(config_.zookeepers));
     std::int32_t number = 0;
@@ -161,10 +166,13 @@ void RealCluster::add_host(const std::string& name, const auto& node) {
     tails_.try_emplace(name, nodes_.node(name).log());
 }
 
-void RealCluster::emit_logged_errors(const std::string& node) {
+void RealCluster::emit_logged(const std::string& node) {
     // Incarnation::emit() would drop the last lines of a process that a fault has just killed.
     const sim::Emitter emitter{process(node).id(), process(node).incarnation_id()};
-    for (const NodeErrorLogged& each : tails_.at(node).read())
+    const auto on_line = [&](std::string_view line) {
+        if (logged_.contains(node)) logged_.at(node).take(line, simulation_.now(), emitter);
+    };
+    for (const NodeErrorLogged& each : tails_.at(node).read(on_line))
         simulation_.trace().emit(simulation_.now(), emitter, each, {.changed = sim::Changed::kYes});
 }
 
@@ -173,6 +181,10 @@ std::vector<std::string> RealCluster::check_files(checkers::CheckerSet& checked,
     // In virtual time, the JVMs stand still while the simulation does not run.
     for (const auto& each : hosts_) nodes_.node(each.first).kill();
     for (const auto& each : hosts_) nodes_.node(each.first).stop();
+    const auto is_understood = [](const auto& each) { return each.second.knows_replicas(); };
+    if (!plan_.topics.empty() && std::ranges::none_of(logged_, is_understood))
+        outside.missing_checks.push_back(
+            {"which broker acted as a leader, because no node's log has a known line about that"});
     std::vector<std::string> notes = operations_.report(outside.unknowns);
     std::ranges::move(check_replica_files(plan_, *this, nodes_, view_.image(), checked, outside),
                       std::back_inserter(notes));
@@ -218,7 +230,7 @@ sim::Result<void, std::string> RealCluster::open_proxy() {
 void RealCluster::run_until(sim::Instant limit) {
     loop_.run_until(limit);
     if (loop_.left_out() != left_out_at_last_line_) write_clock();
-    for (const auto& each : tails_) emit_logged_errors(each.first);
+    for (const auto& each : tails_) emit_logged(each.first);
     if (view_.update() && is_warm_) facts_.emit();
     has_had_zookeeper_ = has_had_zookeeper_ || zookeeper_leader();
 }
@@ -258,7 +270,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         fiber.sleep(kLookAtJvmAfter);
     migration_.hold_back(fiber, node.name);
     if (shutting_down_.contains(node.name)) return;
-    emit_logged_errors(node.name);
+    emit_logged(node.name);
     tails_.at(node.name).begin_jvm();
     proxy_->serve(fiber, node.name);
     for (const Service service : node.services) {
@@ -271,7 +283,7 @@ void RealCluster::run_node(sim::Fiber& fiber, const NodeServices& node) {
         });
     }
     const auto status = supervisor_ ? jvm.run(fiber, *supervisor_) : run_in_real_time(fiber, jvm);
-    emit_logged_errors(node.name);
+    emit_logged(node.name);
     if (status && shutting_down_.contains(node.name)) return;
     migration_.hold_back(fiber, node.name);
     ended_by_itself_[node.name] = status ? fmt::format("ended by itself with status {}", *status)
@@ -288,6 +300,8 @@ void RealCluster::on_event(const sim::Event& event) {
     if (const auto* began = event.as<model::FaultBegan>()) {
         return facts_.on_fault(plan_.faults[static_cast<std::size_t>(began->fault)]);
     }
+    if (const auto* fencing = event.as<model::BrokerFencingChanged>())
+        return facts_.on_fencing(*fencing);
     if (const auto* lost = event.as<sim::HostLostPower>()) {
         const std::string& name = simulation_.host(lost->host).name();
         if (hosts_.contains(name)) nodes_.node(name).lose_power();

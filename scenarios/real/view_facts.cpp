@@ -21,6 +21,7 @@ void ViewFacts::emit() {
     const std::int32_t controller = controller_->id.value();
     for (const model::NodeConfig& node : plan_.cluster.nodes) {
         if (image.is_active(node.id) == before_.is_active(node.id)) continue;
+        if (!image.is_active(node.id) && is_fenced_[node.id.value()]) continue;
         by_->emit(model::BrokerFencingChanged{.controller = controller,
                                               .epoch = epoch_,
                                               .offset = kNotSeen,

@@ -6,6 +6,7 @@
 #include <set>
 #include <string>
 
+#include "model/facts.h"
 #include "scenarios/target/cluster_under_test.h"
 
 namespace assize::scenarios::real {
@@ -29,6 +30,10 @@ public:
     /// requested its deletion. If a topic disappears for any other reason, its records must be
     /// reported as lost.
     void on_fault(const FaultPlan& planned);
+    /// Called for each such event, so that a poll does not repeat what a controller has logged.
+    void on_fencing(const model::BrokerFencingChanged& event) {
+        is_fenced_[event.broker] = event.fenced;
+    }
 
 private:
     void emit_controller();
@@ -43,6 +48,7 @@ private:
     model::metadata::MetadataImage before_;
     /// The last seen state of each topic that has not been deleted.
     std::map<std::string, model::metadata::TopicImage> topics_;
+    std::map<std::int32_t, bool> is_fenced_;
     std::set<std::string> being_deleted_;
 };
 

@@ -462,6 +462,7 @@ checkers::RunConfig run_config(const Plan& plan) {
 checkers::RunConfig run_config_without_nodes(const Plan& plan) {
     checkers::RunConfig setup = run_config(plan);
     setup.sees_nodes = false;
+    setup.has_dynamic_quorum = plan.kafka.voters.has_value();
     for (checkers::TopicSetup& topic : setup.topics) {
         for (const FaultPlan& fault : plan.faults) {
             const auto* own = std::get_if<fault::AlterTopic>(&fault.action);

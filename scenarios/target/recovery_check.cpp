@@ -23,6 +23,14 @@ std::string broker_set_text(const model::metadata::BrokerIds& brokers) {
     return fmt::format("{{{}}}", fmt::join(to_wire(brokers), " "));
 }
 
+/// Shortens a list of problems that names the brokers first and the partitions last.
+std::string first_and_last_of(const std::vector<std::string>& problems) {
+    if (problems.size() <= 2) return fmt::to_string(fmt::join(problems, ", and "));
+    const std::size_t more = problems.size() - 2;
+    return fmt::format("{}, and {} (there {} {} more {})", problems.front(), problems.back(),
+                       more == 1 ? "is" : "are", more, more == 1 ? "problem" : "problems");
+}
+
 /// Returns the partitions that must have a leader and a full ISR, including internal partitions.
 std::vector<model::TopicPartition> all_partitions(const World& world) {
     std::vector<model::TopicPartition> all = world.partitions();
@@ -182,7 +190,7 @@ model::HealingEnded RecoveryCheck::result() const {
         lacks.push_back(missing_in(each.front(), to_string(each.front()) + more));
     }
     return {.whole = false,
-            .lacks = fmt::format("{}", fmt::join(lacks, ", ")),
+            .lacks = first_and_last_of(lacks),
             .brokers = fmt::format("{}", fmt::join(brokers, " ")),
             .partitions = fmt::format("{}", fmt::join(partitions, " "))};
 }
@@ -192,19 +200,16 @@ std::string RecoveryCheck::missing_in(const std::string& broker,
     if (!living_.contains(broker)) return "";
     const auto state = world_.cluster().broker_state(broker);
     if (!state) return broker + " is down";
-    const bool serves =
-        state == model::BrokerState::kRunning && image.is_active(world_.id_of(broker));
-    return serves ? "" : fmt::format("{} is {}", broker, to_string(*state));
+    if (state != model::BrokerState::kRunning)
+        return fmt::format("{} is {}", broker, to_string(*state));
+    return image.is_active(world_.id_of(broker)) ? "" : broker + " is fenced or not registered";
 }
 
 std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
                                       std::string_view name) const {
     const auto* state = world_.registration(partition);
     if (!state) return fmt::format("{} does not exist", name);
-    if (!state->leader) {
-        return fmt::format("{} has no leader: its ISR is {}{}", name, broker_set_text(state->isr),
-                           state->elr.empty() ? "" : ", its ELR " + broker_set_text(state->elr));
-    }
+    if (!state->leader) return fmt::format("{} has no leader", name);
     if (!must_be_alive(*state->leader)) {
         return fmt::format("{} is led by {}, which is down", name, world_.name_of(*state->leader));
     }
@@ -212,8 +217,11 @@ std::string RecoveryCheck::missing_in(const model::TopicPartition& partition,
         return !must_be_alive(replica) || model::metadata::contains(state->isr, replica);
     });
     if (!in_sync) {
-        return fmt::format("the ISR of {} is {} of {}", name, broker_set_text(state->isr),
-                           broker_set_text(state->replicas));
+        std::vector<std::string> missing;
+        for (const model::BrokerId each : model::metadata::without(state->replicas, state->isr))
+            missing.push_back(world_.name_of(each));
+        std::ranges::sort(missing);
+        return fmt::format("the ISR of {} is missing {}", name, fmt::join(missing, " and "));
     }
     if (const auto follower = stalled_follower(partition)) {
         return fmt::format("{} is in the ISR of {}, but has not caught up",

@@ -45,7 +45,7 @@ class Assize:
     def broken_promises(self, plan: str):
         """Returns the guarantees that a plan breaks for no known cause; None without a verdict."""
         (self.scratch / "plan.toml").write_text(plan)
-        run = self.call("run", "plan.toml", "--json")
+        run = self.call("run", "plan.toml", "--json", "--max-rerun-events=0")
         if run.returncode == NOTHING_RAN:  # No violation, in a plan that needs no records.
             return []
         verdict = json.loads(run.stdout or "{}")

@@ -5,6 +5,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/outcomes.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {
@@ -31,7 +32,7 @@ Caveat sample_caveat() {
         seen.add(Anomalies::all(), {}, {sim::EventId(1), "no scope"});
     };
     const auto& [id, kind, evidence] = kSamples[kIndex];
-    return {{id, kind, evidence, "", "", "", "", {}, "", ""}, {Anomaly::kLostWrite}, observe};
+    return {{id, kind, evidence, "", "", "", {}, "", {}, "", ""}, {Anomaly::kLostWrite}, observe};
 }
 
 /// Decides on lost records. All were acknowledged with acks=all, except that of the client "acks".

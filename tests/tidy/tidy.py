@@ -22,7 +22,8 @@ import events
 
 # Functions without state or knowledge of the simulation, for all libraries.
 STATELESS_HEADERS = ["sim/containers.h", "sim/enum_names.h", "sim/non_copyable.h", "sim/numbers.h",
-                     "sim/result.h", "sim/spelling.h", "sim/stable_sort.h", "sim/unicode.h"]
+                     "sim/result.h", "sim/sentence.h", "sim/spelling.h", "sim/stable_sort.h",
+                     "sim/unicode.h"]
 # The types of the events in a trace.
 EVENT_TYPES = ["model/facts.h", "sim/facts.h", "sim/disk/facts.h", "sim/network/facts.h"]
 # The allowed includes between folders, or from a folder to single headers.
@@ -234,7 +235,8 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
         allowed.append("controller")  # With ZooKeeper, the controller is a part of each broker.
     for include in source.includes():
         parts = include.path.split("/")
-        if parts[0] == "model" and parts[1] not in allowed:
+        # The generated lists of names contain no code, so the events can use them.
+        if parts[0] == "model" and parts[1] not in allowed and include.path != "model/wire/names.h":
             yield Finding(path, include.line, f"forbidden include {include.path}; model/{room} "
                           f"may enter only {', '.join(MODEL_ROOMS[room]) or 'itself'}")
 

@@ -52,6 +52,7 @@ const Caveat kAssignmentSentOnce{
                  "GroupMetadataManager.consumerGroupHeartbeat; also reproduced with the Java "
                  "consumer; others have noted it in the source, but we know of no ticket",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "restart the member",
              .scenario = "assignment_sent_once",
              .cause_in = CausePlace::kBoth,

@@ -22,6 +22,7 @@ const Caveat kAssignmentTakenLate{
              .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions, "
                           "AbstractMembershipManager.maybeReconcile; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "",
              .scenario = "assignment_taken_late",
              .cause_in = CausePlace::kBoth,

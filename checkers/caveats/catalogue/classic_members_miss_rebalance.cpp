@@ -54,6 +54,7 @@ const Caveat kClassicMembersMissRebalance{
                  "GroupMetadataManager.classicGroupHeartbeatToConsumerGroup, which ignores "
                  "the group epoch since KAFKA-20272; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "keep a member with group.protocol=consumer in the group, or restart a "
                            "classic member",
              .scenario = "classic_members_miss_rebalance",

@@ -37,6 +37,7 @@ const Caveat kCommitAfterLeaving{
              .reference = "CommitRequestManager.onMemberEpochUpdated, "
                           "ConsumerGroup.validateOffsetCommit; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround =
                  "keep max.poll.interval.ms above default.api.timeout.ms plus the processing time",
              .scenario = "commit_after_leaving",

@@ -15,19 +15,20 @@ namespace {
 void add_forgotten_decision_from_outside(Observation& seen, const state::Transaction& transaction) {
     const OutsideView& outside = seen.trackers().outside;
     const std::string& id = seen.ledger().word(transaction.id);
-    const auto log = outside.partitions.find(seen.run().state_partition_of(id));
-    if (log == outside.partitions.end() || transaction.end_began == state::kNoEvent) return;
-    const auto& leaders = log->second.leaders;
-    const auto elected = leaders.upper_bound(transaction.end_began);
+    if (transaction.end_began == state::kNoEvent || outside.marker_senders.empty()) return;
+    const auto& leaders =
+        seen.run().partition_history().events_of(seen.run().state_partition_of(id)).leaderships;
+    const auto elected =
+        std::ranges::upper_bound(leaders, transaction.end_began, {}, &Leadership::event);
     const auto replaced = std::find_if(
-        elected, leaders.end(), [&](const auto& each) { return each.second != elected->second; });
+        elected, leaders.end(), [&](const auto& each) { return each.leader != elected->leader; });
     if (replaced == leaders.end() || elected == leaders.begin() ||
-        std::prev(elected)->second == elected->second ||
-        (transaction.is_told(transaction.asked) && transaction.ended < replaced->first))
+        std::prev(elected)->leader == elected->leader ||
+        (transaction.is_told(transaction.asked) && transaction.ended < replaced->event))
         return;
     for (const auto& [event, sender] : outside.marker_senders) {
-        if (event < transaction.end_began || event > replaced->first ||
-            sender != seen.setup().node_name(elected->second))
+        if (event < transaction.end_began || event > replaced->event ||
+            sender != seen.setup().node_name(elected->leader.value()))
             continue;
         return add_broken_transactions(
             seen, id, transaction.end_began, transaction.end_began,
@@ -83,6 +84,7 @@ const Caveat kCoordinatorLoadsUncommittedState{
              .reference = "KAFKA-21349; docs/kafka/lost-decision-of-transaction.md; "
                           "docs/kafka/lost-partition-of-transaction.md",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "",
              .scenario = "coordinator_loses_decision",
              .cause_in = CausePlace::kNodes},

@@ -45,6 +45,7 @@ const Caveat kDowngradeStoresTargetAssignment{
              .reference = "ClassicGroup.fromConsumerGroup, ConsumerGroup.fromClassicGroup; also "
                           "reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "set group.consumer.migration.policy=upgrade. With this policy, keep a "
                            "member with group.protocol=consumer in each upgraded group, because "
                            "the group can otherwise stop rebalancing (see the caveat "

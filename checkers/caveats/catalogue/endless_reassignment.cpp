@@ -40,6 +40,7 @@ const Caveat kEndlessReassignment{
                  "tests/conformance/admin/reassignment_changed_on_its_way.transcript; we know "
                  "of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "cancel a running reassignment before you start the next one, and "
                            "cancel any reassignment that is stuck",
              .scenario = "endless_reassignment",

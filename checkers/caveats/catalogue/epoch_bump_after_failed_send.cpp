@@ -76,6 +76,7 @@ const Caveat kEpochBumpAfterFailedSend{
                           "TransactionManager.bumpIdempotentProducerEpoch; KIP-360; "
                           "rd_kafka_idemp_drain_epoch_bump in librdkafka",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
              .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "epoch_bump_after_failed_send",

@@ -77,6 +77,7 @@ const Caveat kFailedBatchSequenceReused{
              .reference = "TransactionManager.handleFailedBatch; "
                           "TxnPartitionEntry.adjustSequencesDueToFailedBatch; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "set transaction.version=2, and rely on the result of the commit "
                            "instead of the result of a send",
              .scenario = "failed_batch_sequence_reused",

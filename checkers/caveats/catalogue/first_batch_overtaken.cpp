@@ -28,6 +28,7 @@ const Caveat kFirstBatchOvertaken{
                         "first batch then fails or is written out of order",
              .reference = "KAFKA-15591; ProducerAppendInfo.checkSequence",
              .versions = "2.5 to 4.4; the fix on trunk covers only logs that never had a record",
+             .affected = {{2, 5}, {4, 4}},
              .workaround = "set max.in.flight.requests.per.connection=1",
              .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "first_batch_overtaken",

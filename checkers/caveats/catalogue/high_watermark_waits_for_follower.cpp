@@ -57,6 +57,7 @@ const Caveat kHighWatermarkWaitsForFollower{
          .reference = "Partition.maybeIncrementLeaderHW, Partition.updateFollowerFetchState; a "
                       "case that KAFKA-15021 left; we know of no report",
          .versions = "4.4.0",
+         .affected = {{4, 4}, {4, 4}},
          .workaround = "restart the follower, or cause a write to the partition",
          .scenario = "high_watermark_waits_for_follower",
          .cause_in = CausePlace::kNodes},

@@ -38,6 +38,7 @@ const Caveat kLateBrokerRegistration{
          .reference =
              "ClusterControlManager.registerBroker, BrokerLifecycleManager; we know of no report",
          .versions = "4.4.0",
+         .affected = {{4, 4}, {4, 4}},
          .workaround = "restart the broker",
          .scenario = "late_broker_registration",
          .cause_in = CausePlace::kNodes},

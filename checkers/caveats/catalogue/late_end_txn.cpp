@@ -90,6 +90,7 @@ const Caveat kLateEndTxn{
                         "abort part of the producer's next transaction",
              .reference = "KAFKA-17754; KIP-890",
              .versions = "all with transaction.version below 2",
+             .affected = {{0, 0}, {99, 0}},
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
              .setting = {"transaction.version", "2"},
              .fixed_by = "transaction.version=2 with clients of Kafka 4.0 or later",

@@ -24,6 +24,7 @@ const Caveat kLateJoinHeartbeat{
          .reference = "CurrentAssignmentBuilder.ownsRevokedPartitions; KAFKA-19233; others have "
                       "noted it in the source; also reproduced with the Java consumer",
          .versions = "4.4.0",
+         .affected = {{4, 4}, {4, 4}},
          .workaround = "",
          .scenario = "late_join_heartbeat",
          .cause_in = CausePlace::kBoth,

@@ -57,6 +57,7 @@ const Caveat kLateMarkerEndsNextTransaction{
                           "versions \"cannot distinguish between active and stale markers\"; "
                           "KIP-1228",
              .versions = "all with transaction.version below 2",
+             .affected = {{0, 0}, {99, 0}},
              .workaround = "set transaction.version=2, and use brokers of Kafka 4.2 or later",
              .setting = {"transaction.version", "2"},
              .fixed_by = "transaction.version=2 with brokers of Kafka 4.2 or later",

@@ -74,6 +74,7 @@ const Caveat kLateWriteJoinsNextTransaction{
                         "committed with that transaction",
              .reference = "KIP-890; KAFKA-14402; reproduced with TxnOffsetCommit",
              .versions = "all with transaction.version below 2",
+             .affected = {{0, 0}, {99, 0}},
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
              .setting = {"transaction.version", "2"},
              .fixed_by = "transaction.version=2 with clients of Kafka 4.0 or later",

@@ -30,6 +30,7 @@ const Caveat kLogInTwoDirectories{
                         "directory. It then has the same log twice, and cannot start again",
              .reference = "LogManager.getOrCreateLog and loadLog",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "delete the log in the directory that had failed",
              .scenario = "log_in_two_directories",
              .cause_in = CausePlace::kNodes},

@@ -39,6 +39,7 @@ const Caveat kLogStartInsideBatch{
                  "UnifiedLog.append, Partition.appendRecordsToFollowerOrFutureReplica; a case "
                  "that KAFKA-6975 left; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "delete records only while all replicas are in sync",
              .scenario = "log_start_inside_batch",
              .cause_in = CausePlace::kNodes},

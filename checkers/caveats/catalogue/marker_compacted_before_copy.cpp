@@ -42,6 +42,7 @@ const Caveat kMarkerCompactedBeforeCopy{
              .reference = "Redpanda's blog, 25 June 2026: \"Kafka's log compaction corrupts data. "
                           "Here's how we fixed it\"",
              .versions = "3.9 to 4.4: up to 4.2 by that report, and reproduced on 4.4.0",
+             .affected = {{3, 9}, {4, 4}},
              .workaround =
                  "empty the disk of a broker that was away for longer than delete.retention.ms",
              .scenario = "marker_compacted_before_copy",

@@ -28,6 +28,7 @@ const Caveat kMarkerSkippedWithoutLeader{
              .reference = "KAFKA-20734; KRaftMetadataCache.getPartitionLeaderEndpoint; "
                           "docs/kafka/marker-skipped-without-leader.md",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "find the open transaction with kafka-transactions.sh find-hanging, and "
                            "abort it. This also discards the records of a committed transaction",
              .scenario = "marker_skipped_without_leader",

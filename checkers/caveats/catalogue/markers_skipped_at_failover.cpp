@@ -31,6 +31,7 @@ const Caveat kMarkersSkippedAtFailover{
                  "TransactionMarkerChannelManager.addTxnMarkersToBrokerQueue, the branch that "
                  "KAFKA-20734 also reaches; reproduced only with a delayed LeaderAndIsr response",
              .versions = "3.9.2 with ZooKeeper",
+             .affected = {{3, 9}, {3, 9}},
              .workaround = "end the transaction with kafka-transactions.sh abort, or use KRaft",
              .fixed_by = "KRaft, which replaces ZooKeeper in Kafka 4.0",
              .scenario = "markers_skipped_at_failover",

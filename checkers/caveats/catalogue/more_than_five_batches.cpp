@@ -56,6 +56,7 @@ const Caveat kMoreThanFiveBatches{
              .reference = "RecordAccumulator.shouldStopDrainBatchesForPartition; KAFKA-9199 and "
                           "KAFKA-18905, which do not mention duplicates",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "set max.in.flight.requests.per.connection=1",
              .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "more_than_five_batches",

@@ -6,6 +6,21 @@ namespace assize::checkers {
 
 namespace {
 
+/// Returns the election of the coordinator that responded, unless it is the group's first one. The
+/// log of a real broker can show the election a moment after the response.
+std::optional<sim::EventId> election_for(const OutsideView::Fetch& fetch, const RunState& run) {
+    const auto& all =
+        run.partition_history().events_of(run.offsets_partition_of(fetch.group)).leaderships;
+    std::optional<sim::EventId> elected;
+    for (std::size_t i = 1; i < all.size() && all[i - 1].event < fetch.event; ++i) {
+        const auto host = run.processes().find(run.setup().node_name(all[i].leader.value())).host;
+        if (all[i].event < fetch.event ||
+            (host == fetch.coordinator && all[i].leader != all[i - 1].leader))
+            elected = all[i].event;
+    }
+    return elected;
+}
+
 /// Explains a stale OffsetFetch response only if the missing commit was not yet below the
 /// coordinator's high watermark. The coordinator must return every commit below that watermark.
 void observe_offset_fetch_below_high_watermark(Observation& seen) {
@@ -13,10 +28,11 @@ void observe_offset_fetch_below_high_watermark(Observation& seen) {
     for (const OutsideView::Fetch& fetch : seen.trackers().outside.unstable_fetches) {
         const auto& commits = seen.ledger().commits().find(
             seen.ledger().find_group(fetch.group), seen.ledger().find_partition(fetch.partition));
+        const auto elected = election_for(fetch, seen.run());
         const auto is_newer = [&](const state::CommitRequest& each) {
-            return each.ok() && fetch.elected < each.began && each.ended < fetch.event;
+            return each.ok() && elected < each.began && each.ended < fetch.event;
         };
-        if (!fetch.elected || std::ranges::any_of(commits.requests, is_newer)) continue;
+        if (!elected || std::ranges::any_of(commits.requests, is_newer)) continue;
         seen.add({Anomaly::kStaleOffsetFetch}, {.partition = fetch.partition, .group = fetch.group},
                  {fetch.event,
                   "without requireStable, a new coordinator used only the commits below its high "
@@ -44,6 +60,7 @@ const Caveat kOffsetFetchBelowHighWatermark{
                         "offset or no offset, although the committed offset is unchanged",
              .reference = "GroupCoordinatorService.fetchOffsets; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround =
                  "read offsets with requireStable, as Java consumers do. Such a request can time "
                  "out after the coordinator has moved (see coordinator_moves_offset_stays_back)",

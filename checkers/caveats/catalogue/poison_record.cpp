@@ -37,6 +37,7 @@ const Caveat kPoisonRecord{
          .reference = "KafkaConsumer, \"Manual Offset Control\"; KIP-334",
          .versions = "all",
          .workaround = "send such a record to a dead-letter topic",
+         .setting = {"dead-letter topic", "used"},
          .scenario = "poison_crash_loop"},
     .explains = kStuckGroup | Anomalies{Anomaly::kSkippedProcessing},
     .observe = observe_poison_record,

@@ -60,6 +60,7 @@ const Caveat kProducerSnapshotKeepsOneBatch{
                           "reproduced with the Java producer and one replica; reported for a fork "
                           "in AutoMQ issue 437, but we know of no Apache ticket",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "set max.in.flight.requests.per.connection=1, or use transactions",
              .setting = {"max.in.flight.requests.per.connection", "1"},
              .scenario = "producer_snapshot_keeps_one_batch",

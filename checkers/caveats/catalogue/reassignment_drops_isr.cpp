@@ -39,6 +39,7 @@ const Caveat kReassignmentDropsIsr{
                  "KAFKA-14424; KafkaController.updateCurrentReassignment; "
                  "tests/conformance/zookeeper/cancelled_reassignment_of_the_isr.transcript",
              .versions = "3.9.2 with ZooKeeper",
+             .affected = {{3, 9}, {3, 9}},
              .workaround =
                  "cancel or change a reassignment only while one of the original replicas is "
                  "in the ISR. Alternatively, use KRaft, which rejects such a change",

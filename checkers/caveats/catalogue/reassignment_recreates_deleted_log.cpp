@@ -34,6 +34,7 @@ const Caveat kReassignmentRecreatesDeletedLog{
              .reference = "KafkaController.onBrokerStartup; "
                           "TopicDeletionManager.onPartitionDeletion; we know of no report",
              .versions = "3.9.2 with ZooKeeper",
+             .affected = {{3, 9}, {3, 9}},
              .workaround =
                  "cancel the reassignments of a topic before you delete the topic. If the bug has "
                  "already occurred, remove the old log while its broker is stopped",

@@ -31,14 +31,17 @@ void add_resets_by_stale_leader(Observation& seen) {
 }
 
 void observe_rebootstrap_reaches_stale_leader(Observation& seen) {
+    const auto events_of = [&](std::uint32_t partition) -> const PartitionEvents& {
+        return seen.run().partition_history().events_of(seen.ledger().partition_name(partition));
+    };
     const auto is_by_former_leader = [&](const state::OutOfOrder& refusal) {
         const state::SentBatch& batch = seen.ledger().sends().batches()[refusal.batch];
-        const auto has_led = [&](sim::EventId from, sim::EventId to) {
-            return seen.trackers().outside.may_have_led(
-                seen.ledger().partition_name(batch.partition), refusal.broker, from, to);
-        };
-        return batch.broker != refusal.broker && has_led(state::kNoEvent, batch.first_sent) &&
-               !has_led(batch.first_sent, refusal.event);
+        const PartitionEvents& events = events_of(batch.partition);
+        const Leadership* led = events.leadership_of(refusal.broker, refusal.event);
+        return batch.broker != refusal.broker && led &&
+               std::ranges::any_of(events.leaderships, [&](const Leadership& each) {
+                   return each.epoch > led->epoch && each.event < batch.first_sent;
+               });
     };
     add_refusals_from_outside(seen, "a former leader rejected a batch as out of order",
                               is_by_former_leader);
@@ -73,6 +76,7 @@ const Caveat kRebootstrapReachesStaleLeader{
                         "consumer's position as out of range, so the consumer resets its position",
              .reference = "Metadata.updateLatestMetadata; KIP-899; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "set metadata.recovery.strategy=none",
              .setting = {"metadata.recovery.strategy", "none"},
              .scenario = "rebootstrap_reaches_stale_leader",

@@ -29,6 +29,7 @@ const Caveat kRegistrationBlockedByOwnSession{
                         "therefore gets NODEEXISTS, and runs without a registration",
              .reference = "KAFKA-14845; KafkaZkClient.CheckedEphemeral",
              .versions = "all with ZooKeeper",
+             .affected = {{0, 0}, {99, 0}},
              .workaround = "restart the broker",
              .scenario = "registration_blocked_by_own_session",
              .cause_in = CausePlace::kNodes},

@@ -45,6 +45,7 @@ const Caveat kRemovedReplicaStaysEligible{
              .reference = "PartitionChangeBuilder.maybePopulateTargetElr; "
                           "docs/kafka/removed-replica-stays-eligible.md; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "move a replica only while the replicas that stay are in sync, and "
                            "do not move it back while the ISR is below min.insync.replicas",
              .scenario = "removed_replica_stays_eligible",

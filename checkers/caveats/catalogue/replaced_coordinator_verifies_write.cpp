@@ -39,6 +39,7 @@ const Caveat kReplacedCoordinatorVerifiesWrite{
              .reference = "TransactionCoordinator.handleAddPartitionsToTransaction, "
                           "TransactionCoordinator.handleVerifyPartitionsInTransaction",
              .versions = "3.9 and 4.4.0 with transaction.version below 2",
+             .affected = {.first = {3, 9}, .last = {4, 4}, .is_range = false},
              .workaround = "set transaction.version=2, and use clients of Kafka 4.0 or later",
              .setting = {"transaction.version", "2"},
              .fixed_by = "transaction.version=2 with clients of Kafka 4.0 or later",

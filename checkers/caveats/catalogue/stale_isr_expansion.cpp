@@ -20,6 +20,7 @@ const Caveat kStaleIsrExpansion{
                         "so the records are lost when it becomes the leader",
              .reference = "KAFKA-14139; KIP-903 mends it with KRaft only",
              .versions = "all with ZooKeeper",
+             .affected = {{0, 0}, {99, 0}},
              .workaround = "use KRaft",
              .fixed_by = "KRaft, which replaces ZooKeeper in Kafka 4.0",
              .scenario = "stale_isr_expansion",

@@ -20,6 +20,7 @@ const Caveat kStaleMinIsr{
                         "without those records is elected from the ELR",
              .reference = "docs/kafka/stale-min-isr.md; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "raise min.insync.replicas only while all replicas are in sync and all "
                            "brokers have current metadata",
              .scenario = "stale_min_isr",

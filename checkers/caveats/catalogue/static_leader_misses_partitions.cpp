@@ -22,8 +22,8 @@ void observe_static_leader_misses_partitions(Observation& seen) {
         add_unowned(
             seen, *consumer, cause, [&](const std::string& name, const state::ReadSpan* last) {
                 // The partition never had an owner, and appeared before the member returned.
-                return !last && outside.partitions.contains(name) &&
-                       outside.partitions.at(name).leaders.begin()->first < *entry.second.returned;
+                const auto& epochs = seen.run().partition_history().events_of(name).named_epochs;
+                return !last && !epochs.empty() && epochs.front().event < *entry.second.returned;
             });
     }
     for (const std::string& group : seen.groups()) {
@@ -62,6 +62,7 @@ const Caveat kStaticLeaderMissesPartitions{
                  "ConsumerCoordinator.onLeaderElected; KIP-814 covers only partitions that are "
                  "added after the restart; reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround =
                  "cause a rebalance after adding partitions, or use group.protocol=consumer",
              .scenario = "static_leader_misses_partitions",

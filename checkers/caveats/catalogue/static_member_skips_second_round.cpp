@@ -36,6 +36,7 @@ const Caveat kStaticMemberSkipsSecondRound{
              .reference = "GroupMetadataManager.updateStaticMemberThenRebalanceOrCompleteJoin; "
                           "also reproduced with the Java consumer; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "cause another rebalance, or use an eager assignor",
              .scenario = "static_member_skips_second_round",
              .cause_in = CausePlace::kBoth,

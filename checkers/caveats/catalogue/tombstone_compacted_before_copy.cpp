@@ -53,6 +53,7 @@ const Caveat kTombstoneCompactedBeforeCopy{
                  "\"What guarantees does log compaction provide?\", lets only a lagging consumer "
                  "miss a tombstone. Reported in Redpanda's blog, 25 June 2026",
              .versions = "3.9 to 4.4: up to 4.2 by that report, and reproduced on 4.4.0",
+             .affected = {{3, 9}, {4, 4}},
              .workaround =
                  "empty the disk of a broker that was away for longer than delete.retention.ms",
              .scenario = "tombstone_compacted_before_copy",

@@ -44,6 +44,7 @@ const Caveat kTopicIdDropped{
                         "reject that controller's requests",
              .reference = "KAFKA-14190; reproduced with our model of such a tool",
              .versions = "3.9.2",
+             .affected = {{3, 9}, {3, 9}},
              .workaround =
                  "use tools with --bootstrap-server. If the bug has already occurred, delete the "
                  "topic's partition.metadata files on each broker while that broker is stopped",

@@ -53,6 +53,7 @@ const Caveat kWipedReplicaNotElected{
              .reference =
                  "ReplicationControlManager.handleAssignReplicasToDirs; we know of no report",
              .versions = "4.4.0",
+             .affected = {{4, 4}, {4, 4}},
              .workaround = "request an election, or lower leader.imbalance.check.interval.seconds",
              .scenario = "wiped_replica_not_elected",
              .cause_in = CausePlace::kNodes},

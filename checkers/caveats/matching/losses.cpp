@@ -428,9 +428,13 @@ void add_loss_from_outside(Observation& seen, Loss loss) {
         const state::SentBatch* batch = sends.batch_of(send);
         if (!batch || batch->partition != partition) return;
         // A replaced leader can still accept records, and these are lost too.
+        const Leadership* led =
+            seen.run()
+                .partition_history()
+                .events_of(loss.partition)
+                .leadership_of(batch->last_broker, std::max(batch->last_sent, batch->ended));
         if (sends.at(send).invoked > loss.elected_at &&
-            seen.trackers().outside.may_have_led(loss.partition, batch->last_broker,
-                                                 loss.elected_at, batch->last_sent))
+            (!led || led->epoch.value() >= loss.leader_epoch))
             return;
         for (const state::RecordLocation& each : ledger.record_index().locations_of(send)) {
             if (each.survives) continue;

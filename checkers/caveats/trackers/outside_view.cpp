@@ -22,12 +22,9 @@ void OutsideView::on_event(const Events& event) {
     } else if (const auto* wiped = event.as<sim::HostWiped>()) {
         on_disk_fault(wiped->host, true, event.id);
     } else if (const auto* fetched = event.as<model::CommittedOffsetFetched>()) {
-        const auto log = partitions.find(run_.offsets_partition_of(fetched->group));
-        if (fetched->require_stable || log == partitions.end()) return;
+        if (fetched->require_stable) return;
         unstable_fetches.push_back({std::string(fetched->group), std::string(fetched->partition),
                                     event.id, last_coordinator_});
-        if (log->second.leaders.size() > 1)
-            unstable_fetches.back().elected = log->second.leaders.rbegin()->first;
     } else if (const auto* send = event.as<model::SendInvoked>()) {
         timestamps_ms.emplace(event.id, sim::whole_ms(event.at.since_origin()) - send->age_ms);
     } else if (const auto* fault = event.as<model::FaultBegan>()) {
@@ -92,20 +89,6 @@ void OutsideView::on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId ev
     }
 }
 
-/// Notes a new leader epoch. A new coordinator may have answered fetches before a poll showed it.
-void OutsideView::note_epoch(const std::string& name, std::int32_t leader, sim::EventId event) {
-    auto& leaders = partitions[name].leaders;
-    if (leader >= 0 && !leaders.empty() && leaders.rbegin()->second != leader) {
-        const auto host = run_.processes().find(run_.setup().node_name(leader)).host;
-        for (Fetch& each : unstable_fetches) {
-            if (each.event > leaders.rbegin()->first && each.coordinator == host &&
-                run_.offsets_partition_of(each.group) == name)
-                each.elected = event;
-        }
-    }
-    leaders.emplace(event, leader);
-}
-
 /// Notes a loss if the leader runs again after a fault, and Kafka had no better replica to elect.
 void OutsideView::note_leader(const std::string& name, Partition& partition, sim::EventId event) {
     const std::int32_t leader = partition.state.leader.value_or(-1);
@@ -126,7 +109,6 @@ void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId
     Partition& partition = partitions[name];
     const LossOracle::PartitionState before = std::exchange(partition.state, *now);
     const std::int32_t leader = fact.leader.value_or(-1);
-    if (now->leader_epoch != before.leader_epoch) note_epoch(name, leader, event);
     if (partition.left_behind.contains(leader))
         losses.push_back({name, 0, 0, leader, fact.leader_epoch, event, Loss::Cause::kStaleMinIsr});
     note_leader(name, partition, event);
@@ -152,16 +134,6 @@ void OutsideView::on_partition(const model::PartitionChanged& fact, sim::EventId
         return !keeps || (!deaths.empty() && deaths.back().how != sim::Death::kReturned);
     });
     partition.eligible.merge(now->eligible());
-}
-
-bool OutsideView::may_have_led(const std::string& partition, std::int32_t broker, sim::EventId from,
-                               sim::EventId to) const {
-    if (!partitions.contains(partition)) return true;
-    const auto& leaders = partitions.at(partition).leaders;
-    auto first = leaders.upper_bound(from), last = leaders.upper_bound(std::max(from, to));
-    if (first != leaders.begin()) --first;
-    if (last != leaders.end()) ++last;
-    return std::any_of(first, last, [&](const auto& each) { return each.second == broker; });
 }
 
 }  // namespace assize::checkers

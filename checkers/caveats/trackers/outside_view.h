@@ -43,13 +43,8 @@ public:
         std::string group, partition;
         sim::EventId event;
         sim::HostId coordinator;
-        /// The event that showed the coordinator's election, unless it is the group's first
-        /// coordinator. A poll can show the election after the fetch.
-        std::optional<sim::EventId> elected = std::nullopt;
     };
     struct Partition {
-        /// The leader of each leader epoch, or -1, by the event that first showed the epoch.
-        std::map<sim::EventId, std::int32_t> leaders;
         LossOracle::PartitionState state{.leader_epoch = -1};
         /// The ISR, the ELR, and the replicas that the controller should have kept in the ELR.
         std::set<std::int32_t> eligible;
@@ -63,10 +58,6 @@ public:
     explicit OutsideView(const RunState& run) : run_(run) {}
 
     void on_event(const Events& event);
-    /// Returns true if the broker may have led the partition between two events. A poll shows an
-    /// election late, so the first election after `to` counts too.
-    bool may_have_led(const std::string& partition, std::int32_t broker, sim::EventId from,
-                      sim::EventId to) const;
 
     std::map<std::string, Partition> partitions;
     /// The leaders that were allowed to lack records. The offsets of these losses are not set.
@@ -83,7 +74,6 @@ private:
     void on_message(const Events& event, const std::string& process);
     void on_partition(const model::PartitionChanged& fact, sim::EventId event);
     void on_disk_fault(sim::HostId host, bool is_wiped, sim::EventId event);
-    void note_epoch(const std::string& name, std::int32_t leader, sim::EventId event);
     void note_leader(const std::string& name, Partition& partition, sim::EventId event);
 
     const RunState& run_;

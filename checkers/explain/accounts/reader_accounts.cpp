@@ -6,6 +6,7 @@
 
 #include "checkers/explain/accounts/reader_history.h"
 #include "checkers/explain/accounts/record_classes.h"
+#include "checkers/explain/accounts/wait_reasons.h"
 #include "checkers/properties/ledger_property.h"
 #include "checkers/state/transaction_outcomes.h"
 #include "checkers/verdict.h"
@@ -17,8 +18,11 @@ namespace {
 /// Makes the accounts of one reader.
 class AccountsOfReader {
 public:
-    AccountsOfReader(const ReaderHistory& reader, const RunState& run, const RunTimes& times)
-        : reader_(reader), setup_(run.setup()), ledger_(run.ledger()), times_(times) {
+    AccountsOfReader(const ReaderHistory& reader, const OutageEvidence& evidence)
+        : reader_(reader),
+          evidence_(evidence),
+          ledger_(evidence.run.ledger()),
+          times_(evidence.times) {
         for (const std::string& topic : reader.topics)
             topics_.emplace(topic, Topic{{.kind = reader.kind,
                                           .reader = reader.name,
@@ -110,24 +114,17 @@ private:
     /// Returns ReaderAccount::busy.
     sim::Duration busy_time(const Topic& topic) const {
         if (topic.account.longest_delay <= kOrdinaryFailover) return sim::Duration::zero();
-        std::map<std::string_view, std::int64_t> counts;
-        std::string_view member;
+        const auto ends_delay = [&](const auto& each) { return each.event == topic.delay_ended; };
         for (const state::ReadSpan* span : reader_.spans) {
-            const std::string& name = ledger_.read_spans().reader_name(span->reader);
-            const auto count = [&](const auto& records) {
-                for (const auto& each : records) {
-                    counts[name] +=
-                        topic.delay_began < each.event && each.event < topic.delay_ended;
-                    if (each.event == topic.delay_ended) member = name;
-                }
-            };
-            count(span->processed);
-            count(span->transformed);
+            if (std::ranges::none_of(span->processed, ends_delay) &&
+                std::ranges::none_of(span->transformed, ends_delay))
+                continue;
+            const TimeSpan delay{times_.of(topic.delay_began), times_.of(topic.delay_ended)};
+            return std::min(
+                busy_time_of(ledger_.read_spans().reader_name(span->reader), delay, evidence_),
+                topic.account.longest_delay);
         }
-        const ConsumerSetup* consumer = setup_.consumer(member);
-        if (!consumer || !consumer->membership) return sim::Duration::zero();
-        return std::min(consumer->membership->processing * counts[member],
-                        topic.account.longest_delay);
+        return sim::Duration::zero();
     }
 
     void classify(state::SendRef ref, const UnprocessedRecords& unprocessed) {
@@ -146,6 +143,9 @@ private:
         account.repeated += mark.is_repeated;
         account.aborted_reads += mark.is_processed && is_aborted(ref, send);
         if (!mark.is_processed && found != RecordClass::kPending) return;
+        if (!mark.is_processed && !account.is_real)
+            account.pending_for =
+                std::max(account.pending_for, evidence_.run.now() - times_.of(due_event(send)));
         topic->lag_at_start += !mark.precedes_delay && due_event(send) <= topic->delay_began;
         topic->lag_at_end += !mark.precedes_end && due_event(send) <= topic->delay_ended;
         account.lag = std::max(topic->lag_at_start, topic->lag_at_end);
@@ -176,7 +176,7 @@ private:
     Mark& mark_of(state::SendRef send) { return marks_[send.producer][send.number]; }
 
     const ReaderHistory& reader_;
-    const RunConfig& setup_;
+    const OutageEvidence& evidence_;
     const state::Ledger& ledger_;
     const RunTimes& times_;
     std::map<std::string_view, Topic> topics_;
@@ -186,11 +186,12 @@ private:
 
 }  // namespace
 
-std::vector<ReaderAccount> reader_accounts(const RunState& run, const RunTimes& times,
+std::vector<ReaderAccount> reader_accounts(const OutageEvidence& evidence,
                                            const GroupDelivery& groups,
                                            const std::vector<RealGroup>& real_groups) {
+    const RunState& run = evidence.run;
     std::vector<ReaderAccount> all;
-    for (ReaderHistory& reader : reader_histories(run, times)) {
+    for (ReaderHistory& reader : reader_histories(run, evidence.times)) {
         const RealGroup* real = sim::find_by(real_groups, reader.name, &RealGroup::group);
         if (real && reader.is_real && reader.kind == ReaderKind::kGroup) {
             for (const auto& [partition, offset] : real->committed) {
@@ -199,8 +200,12 @@ std::vector<ReaderAccount> reader_accounts(const RunState& run, const RunTimes& 
             }
         }
         const UnprocessedRecords unprocessed(reader, run, groups.parts(run));
-        for (const ReaderAccount& each : AccountsOfReader(reader, run, times).count(unprocessed))
-            all.push_back(each);
+        const ConsumerSetup* consumer = run.setup().consumer(reader.name);
+        const bool starts_over = consumer && !consumer->membership && consumer->from_earliest &&
+                                 !reader.is_real &&
+                                 run.processes().find(reader.name).starts.size() > 1;
+        for (const ReaderAccount& each : AccountsOfReader(reader, evidence).count(unprocessed))
+            all.emplace_back(each).starts_over = starts_over;
     }
     return all;
 }

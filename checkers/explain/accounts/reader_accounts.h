@@ -3,7 +3,7 @@
 #include <vector>
 
 #include "checkers/core/reader_account.h"
-#include "checkers/explain/impact/run_times.h"
+#include "checkers/explain/impact/outage_causes.h"
 #include "checkers/properties/group/delivery.h"
 
 namespace assize::checkers {
@@ -12,7 +12,7 @@ namespace assize::checkers {
 /// the reader, its name and the topic. For each reader, the time is linear in the number of sends
 /// and reads. The memory is one byte for each send, and an entry for each repeated record.
 /// Requires: The run must have ended.
-std::vector<ReaderAccount> reader_accounts(const RunState& run, const RunTimes& times,
+std::vector<ReaderAccount> reader_accounts(const OutageEvidence& evidence,
                                            const GroupDelivery& groups,
                                            const std::vector<RealGroup>& real_groups);
 

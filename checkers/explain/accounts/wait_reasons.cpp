@@ -7,7 +7,7 @@
 #include <set>
 
 #include "checkers/core/witness.h"
-#include "checkers/explain/accounts/server_waits.h"
+#include "checkers/explain/accounts/recorded_waits.h"
 
 namespace assize::checkers {
 
@@ -24,12 +24,15 @@ public:
         const bool is_silence = wait.reason == WaitReason::kSilence;
         const bool may_be_busy =
             client.busy_for > sim::Duration::zero() && wait.length() > kNoticedWait;
-        const sim::Duration busy = may_be_busy ? busy_time_of_owner(wait) : sim::Duration::zero();
+        const sim::Duration busy =
+            may_be_busy ? busy_time_of(owner_at(wait, wait.span.to, *this), wait.span, *this)
+                        : sim::Duration::zero();
         const bool is_in_poll = wait.length() <= std::min(client.busy_for, busy + kNoticedWait);
-        const bool is_busy = busy * 4 >= wait.length() * 3;
+        const bool is_busy = busy * 4 >= wait.length() * 3 &&
+                             !owner_at(wait, wait.span.from + wait.length() / 2, *this).empty();
         explain(wait, client, is_in_poll);
         add_retries(wait, client);
-        if (!is_in_poll && !is_busy) add_wait_for_broker(wait);
+        if (!is_in_poll && !is_busy) add_recorded_wait(wait);
         add_obstacles(wait, client, is_in_poll);
         if (is_silence) wait.reason = WaitReason::kSilence;
         if (!wait.cause.empty()) return;
@@ -58,26 +61,6 @@ private:
         wait.cause += (wait.has_one_cause ? "" : separator) + cause;
     }
 
-    /// Returns the part of the wait in which the last owner of the partition processed records.
-    sim::Duration busy_time_of_owner(const Wait& wait) const {
-        const state::ReadSpans& spans = run.ledger().read_spans();
-        std::vector<std::string> owner;
-        for (const state::ReadSpan& each : spans.all()) {
-            if (!each.is_of_group() ||
-                run.ledger().partition_name(each.partition) != wait.partition)
-                continue;
-            const std::string& name = spans.reader_name(each.reader);
-            if (times.of(each.assigned) <= wait.span.to && sim::contains(wait.of->processes, name))
-                owner = {name};
-        }
-        if (owner.empty()) return sim::Duration::zero();
-        // Leave out the records next to the wait, which time_of_processing() would include.
-        const sim::Duration each = run.setup().consumer(owner.front())->membership->processing;
-        const sim::Duration moment = sim::Duration::microseconds(1);
-        return time_of_processing(owner, {wait.span.from + each + moment, wait.span.to - moment},
-                                  *this);
-    }
-
     /// Returns the error with which a setting makes the client's calls fail, or null.
     const ClientError* refusal_of(const ClientOutage& wait, const WaitingClient& client) const {
         return sim::find_where(errors_, [&](const ClientError& each) {
@@ -87,8 +70,8 @@ private:
         });
     }
 
-    static bool holds_up(const OutageTime& time, const WaitingClient& client,
-                         const ClientOutage& wait) {
+    bool holds_up(const OutageTime& time, const Wait& wait) const {
+        const WaitingClient& client = *wait.of;
         const bool is_there = time.partition.empty() || time.partition == wait.partition ||
                               topic_of(time.partition) == wait.partition;
         switch (time.outage.kind) {
@@ -97,6 +80,10 @@ private:
             case OutageKind::kBelowMinIsr:
             case OutageKind::kStalledIsr: return is_there;
             case OutageKind::kOpenTransaction: return is_there && client.reads_committed;
+            case OutageKind::kNoGroupCoordinator:
+            case OutageKind::kNoTransactionCoordinator:
+                return time.outage.subject == client.subject &&
+                       !awaits_leader_throughout(wait, time.outage.longest, *this);
             default: return is_there && time.outage.subject == client.subject;
         }
     }
@@ -134,7 +121,7 @@ private:
         sim::Duration shared = wait.length() / 4;
         for (const OutageTime& time : outage_times_) {
             const sim::Duration its = overlap(time.outage.longest, wait.span);
-            if (its <= shared || !holds_up(time, client, wait)) continue;
+            if (its <= shared || !holds_up(time, wait)) continue;
             // An outage that is too short to be listed in the report can still explain a wait that
             // follows a fault. For any other wait, accept such a short outage only if it is a
             // rebalance or a dead member.
@@ -176,27 +163,68 @@ private:
     TimeSpan rest_of(const Wait& wait) const {
         TimeSpan rest = wait.span;
         for (const OutageTime& time : outage_times_) {
-            if (time.outage.longest.from < rest.to && holds_up(time, *wait.of, wait))
+            if (time.outage.longest.from < rest.to && holds_up(time, wait))
                 rest.from = std::clamp(time.outage.longest.to, rest.from, rest.to);
         }
         return rest;
     }
 
-    /// Adds the broker for which the client itself has recorded that it waited.
-    void add_wait_for_broker(Wait& wait) const {
+    /// Returns the longest part of a wait in which the cluster was available.
+    TimeSpan longest_gap_in(const Wait& wait) const {
+        std::vector<TimeSpan> blocked{{wait.span.to, wait.span.to}};
+        for (const OutageTime& time : outage_times_) {
+            if (overlap(time.outage.longest, wait.span) > sim::Duration::zero() &&
+                holds_up(time, wait))
+                blocked.push_back(time.outage.longest);
+        }
+        sim::stable_sort(blocked, {}, &TimeSpan::from);
+        TimeSpan longest{wait.span.from, wait.span.from};
+        sim::Instant from = wait.span.from;
+        for (const TimeSpan each : blocked) {
+            if (each.from - from > longest.length()) longest = {from, each.from};
+            from = std::max(from, each.to);
+        }
+        return longest;
+    }
+
+    /// Adds what the client itself has recorded about the part that the cluster does not explain.
+    void add_recorded_wait(Wait& wait) const {
         const bool is_explained = !wait.cause.empty();
-        const TimeSpan part = is_explained ? rest_of(wait) : wait.span;
+        const TimeSpan part = is_explained ? longest_gap_in(wait) : wait.span;
         if (is_explained && (!wait.kind || part.length() * 5 < wait.length())) return;
-        const auto found = find_wait_for_broker(wait, part, *this);
+        const auto found = find_recorded_wait(wait, part, *this);
         if (!found) return;
-        if (!is_explained)
-            wait.reason =
-                found->is_one_timeout ? WaitReason::kRequestTimeout : WaitReason::kNoResponse;
-        append(wait, "; ", found->cause);
+        // As the reason of a whole wait, kProcessing would mean normal operation.
+        if (!is_explained && found->reason != WaitReason::kProcessing) wait.reason = found->reason;
+        wait.own_reason = found->reason;
+        append(wait, "; ", found->cause.text);
         wait.longest_request = found->longest_request;
-        wait.events.push_back(found->event);
-        if (found->missing && !sim::contains(wait.processes, *found->missing))
-            wait.processes.push_back(*found->missing);
+        wait.events.insert(wait.events.end(), found->cause.events.begin(),
+                           found->cause.events.end());
+        for (const std::string& name : found->cause.processes) {
+            if (!sim::contains(wait.processes, name)) wait.processes.push_back(name);
+        }
+        if (!is_explained && wait.of->processes.size() > 1) add_renewed_session(wait);
+    }
+
+    /// Says why no other member took over from an owner that could not reach its coordinator.
+    void add_renewed_session(Wait& wait) const {
+        const ConsumerSetup* owner = run.setup().consumer(owner_at(wait, wait.span.from, *this));
+        if (!owner || !owner->membership || wait.length() <= owner->membership->session_timeout)
+            return;
+        for (const auto& each :
+             outages.coordinators_of(run.offsets_partition_of(wait.of->subject))) {
+            if (each.at < wait.span.from ||
+                each.at > wait.span.from + owner->membership->session_timeout ||
+                !(faults.separated(owner->name, each.broker, wait.span) ||
+                  times.was_mostly_absent(owner->name, wait.span)))
+                continue;
+            wait.events.push_back(each.event);
+            return append(wait, ". ",
+                          fmt::format("The group kept waiting for {}, whose session started again "
+                                      "when {} became the coordinator",
+                                      owner->name, each.broker));
+        }
     }
 
     /// Adds the error that a producer kept retrying although its partition was available.
@@ -204,7 +232,7 @@ private:
         const auto [error, tries] = times.last_retries(client.name, wait.partition, rest_of(wait));
         // The producer makes up this error if it gets no response.
         if (tries.size() < 3 ||
-            (error == "REQUEST_TIMED_OUT" && find_wait_for_broker(wait, wait.span, *this)))
+            (error == "REQUEST_TIMED_OUT" && find_recorded_wait(wait, wait.span, *this)))
             return;
         const sim::Duration length = tries.back() - tries.front();
         const std::string text =
@@ -273,6 +301,16 @@ void explain_waits(std::vector<Wait>& waits, const OutageEvidence& evidence,
 TimeSpan last_absence(const ClientOutage& wait, const Outages& outages) {
     return outages.last_absence(wait.partition + (wait.partition == wait.topic ? "-0" : ""),
                                 wait.span.to);
+}
+
+sim::Duration busy_time_of(const std::string& member, TimeSpan span,
+                           const OutageEvidence& evidence) {
+    const ConsumerSetup* consumer = evidence.run.setup().consumer(member);
+    if (!consumer || !consumer->membership) return sim::Duration::zero();
+    const sim::Duration moment = sim::Duration::microseconds(1);
+    return time_of_processing(
+        {member}, {span.from + consumer->membership->processing + moment, span.to - moment},
+        evidence);
 }
 
 sim::Duration time_of_processing(const std::vector<std::string>& members, TimeSpan span,

@@ -19,5 +19,8 @@ TimeSpan last_absence(const ClientOutage& wait, const Outages& outages);
 /// `span`.
 sim::Duration time_of_processing(const std::vector<std::string>& members, TimeSpan span,
                                  const OutageEvidence& evidence);
+/// The same for one member, without the record that it finished just before `span`.
+sim::Duration busy_time_of(const std::string& member, TimeSpan span,
+                           const OutageEvidence& evidence);
 
 }  // namespace assize::checkers

@@ -20,27 +20,19 @@ struct ChangeForError {
     ClientErrorKind kind;
     std::string_view key;
     std::int64_t (*propose)(const Situation& run, std::int64_t present);
-    std::string_view cost;
 };
 
 constexpr ChangeForError kChangesForErrors[] = {
-    {ClientErrorKind::kBlocked, "max.block.ms", outlasting_outage,
-     "a call can block the application for that long"},
-    {ClientErrorKind::kDeliveryTimeout, "delivery.timeout.ms", outlasting_outage,
-     "the application learns of a failure only after that time"},
-    {ClientErrorKind::kTransactionTimeout, "transaction.timeout.ms", outlasting_outage,
-     "after a crash of the producer, read_committed consumers wait for that long"},
+    {ClientErrorKind::kBlocked, "max.block.ms", outlasting_outage},
+    {ClientErrorKind::kDeliveryTimeout, "delivery.timeout.ms", outlasting_outage},
+    {ClientErrorKind::kTransactionTimeout, "transaction.timeout.ms", outlasting_outage},
     {ClientErrorKind::kNoRetries, "retries",
-     [](const Situation&, std::int64_t) { return std::int64_t{2147483647}; },
-     "a send can take up to delivery.timeout.ms, and needs enable.idempotence=true to be written "
-     "only once"},
+     [](const Situation&, std::int64_t) { return std::int64_t{2147483647}; }},
     {ClientErrorKind::kLatePoll, "max.poll.records",
      [](const Situation&, std::int64_t present) {
          return std::max<std::int64_t>(present / 100, 1);
-     },
-     "the application calls poll() and commits more often"},
-    {ClientErrorKind::kLatePoll, "max.poll.interval.ms", outlasting_outage,
-     "a group waits longer for a member that hangs"},
+     }},
+    {ClientErrorKind::kLatePoll, "max.poll.interval.ms", outlasting_outage},
 };
 
 void add_changes_for_errors(std::vector<Advice>& advice, const Situation& run) {
@@ -50,7 +42,7 @@ void add_changes_for_errors(std::vector<Advice>& advice, const Situation& run) {
             if (error.kind != row.kind || !setting || setting->value.empty()) continue;
             const std::int64_t proposed = row.propose(run, std::atoll(setting->value.c_str()));
             add_if_new(advice, {"", setting->where, setting->key, setting->value,
-                                std::to_string(proposed), std::string(row.cost)});
+                                std::to_string(proposed)});
         }
     }
 }
@@ -64,8 +56,7 @@ void add_commit_intervals(std::vector<Advice>& advice, const Situation& run) {
             sim::find_by(run.verdict.groups, each.membership->group, &GroupSummary::group);
         const std::string present = run.setup.value_of(KeyOwner::kConsumer, each.name, key);
         if (group && group->repeated > 0 && std::atoll(present.c_str()) > 500)
-            add_if_new(advice,
-                       {"", each.name, key, present, "500", "the coordinator gets more commits"});
+            add_if_new(advice, {"", each.name, key, present, "500"});
     }
 }
 
@@ -73,17 +64,13 @@ void add_commit_intervals(std::vector<Advice>& advice, const Situation& run) {
 struct Workaround {
     std::string_view key;
     std::optional<KeyOwner> owner;
-    std::string_view cost;
 };
 
 constexpr Workaround kWorkarounds[] = {
-    {"transaction.version", std::nullopt, "brokers and producers need Kafka 4.0 or later"},
-    {"group.consumer.migration.policy", KeyOwner::kBrokers,
-     "a group cannot return to the classic protocol while it has members"},
-    {"max.in.flight.requests.per.connection", KeyOwner::kProducer,
-     "throughput is lower, because the producer waits for each response"},
-    {"metadata.recovery.strategy", KeyOwner::kProducer,
-     "a client that has lost all its brokers does not return to its bootstrap servers"},
+    {"transaction.version", std::nullopt},
+    {"group.consumer.migration.policy", KeyOwner::kBrokers},
+    {"max.in.flight.requests.per.connection", KeyOwner::kProducer},
+    {"metadata.recovery.strategy", KeyOwner::kProducer},
 };
 
 void add_workaround(std::vector<Advice>& advice, const RunConfig& setup,
@@ -94,7 +81,7 @@ void add_workaround(std::vector<Advice>& advice, const RunConfig& setup,
     const auto add = [&](const std::string& where, const std::string& present) {
         if (present.empty()) return;  // The settings of a real client are not known.
         add_if_new(advice, {violated.name, where, std::string(setting.key), present,
-                            std::string(setting.value), std::string(row->cost)});
+                            std::string(setting.value)});
     };
     if (!row->owner && !setup.has_zookeeper())
         add("cluster", std::to_string(setup.transaction_version));
@@ -102,6 +89,40 @@ void add_workaround(std::vector<Advice>& advice, const RunConfig& setup,
     if (row->owner != KeyOwner::kProducer) return;
     for (const ProducerSetup& each : setup.producers)
         add(each.name, setup.value_of(*row->owner, each.name, row->key));
+}
+
+void add_change_for(std::vector<Advice>& advice, const Obstacle& obstacle, const RunConfig& setup) {
+    using enum ObstacleKind;
+    const std::string& name = obstacle.process;
+    const std::int64_t limit = obstacle.limit;
+    const auto add = [&](std::string where, std::string key, ValueText present,
+                         ValueText proposed) {
+        add_if_new(advice, {.property = "",
+                            .where = std::move(where),
+                            .key = std::move(key),
+                            .present = present.text,
+                            .proposed = proposed.text,
+                            .identity = obstacle.identity});
+    };
+    if (limit == 0) return;
+    if (obstacle.kind == kPoisonRecord) return add(name, "dead-letter topic", "not used", "used");
+    if (obstacle.span.length() <= sim::Duration::seconds(10)) return;
+    if (obstacle.kind == kExceededQuota) {
+        add(name, obstacle.subject, limit, limit * 10);
+    } else if (obstacle.is_saturation()) {
+        add(name, obstacle.kind == kSaturatedDisk ? "disk.bandwidth" : "bandwidth",
+            rate_in_words(limit), rate_in_words(limit * 10));
+    } else if (obstacle.kind == kLogRecovery) {
+        add("brokers", "num.recovery.threads.per.data.dir", limit, limit * 4);
+    } else if (obstacle.kind == kIdleConnection) {
+        const std::string key = "connections.max.idle.ms";
+        const bool is_node = setup.is_node(name);
+        const KeyOwner owner = is_node                ? KeyOwner::kBrokers
+                               : setup.producer(name) ? KeyOwner::kProducer
+                                                      : KeyOwner::kConsumer;
+        add(is_node ? "brokers" : name, key, setup.value_of(owner, is_node ? "" : name, key),
+            limit * 3 / 4);
+    }
 }
 
 }  // namespace
@@ -113,6 +134,16 @@ void add_advice_for_causes(std::vector<Advice>& advice, const Situation& situati
     // A longer timeout does not help a client that has no access.
     if (situation.verdict.run_impact.refusals.empty()) add_changes_for_errors(advice, situation);
     add_commit_intervals(advice, situation);
+    for (const ReaderAccount& each : situation.verdict.readers) {
+        if (each.starts_over && each.repeated > 0)
+            add_if_new(advice, {"", each.reader, "group.id", "", each.reader});
+    }
+    for (const Obstacle& each : situation.verdict.run_impact.obstacles)
+        add_change_for(advice, each, situation.setup);
+    for (const ClientError& each : situation.verdict.run_impact.client_errors) {
+        if (each.kind == ClientErrorKind::kAborted && !situation.setup.consumer(each.client))
+            add_if_new(advice, {"", each.client, "flush()", "not called", "called"});
+    }
 }
 
 }  // namespace assize::checkers::advice_rules

@@ -1,5 +1,6 @@
 #include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <functional>
 
 #include "checkers/core/witness.h"
@@ -37,6 +38,9 @@ constexpr auto lower_min_isr = of_topic<&TopicSetup::min_insync_replicas, 2, std
 /// Three replicas survive the loss of one broker, and five survive the loss of two.
 void more_replicas(Situation& run, const Outage& outage) {
     of_topic<&TopicSetup::replication_factor, 3, std::greater<>>(run, outage);
+    if (run.changes.empty() && outage.kind == OutageKind::kBelowMinIsr &&
+        outage.processes.size() == 1)
+        of_topic<&TopicSetup::replication_factor, 4, std::greater<>>(run, outage);
     if (run.changes.empty() && outage.processes.size() == 2)
         of_topic<&TopicSetup::replication_factor, 5, std::greater<>>(run, outage);
 }
@@ -47,8 +51,13 @@ void broker_session(Situation& run, const Outage& outage) {
     const sim::Duration beat =
         run.setup.has_zookeeper() ? cluster.zookeeper_tick : cluster.heartbeat_interval;
     // With KRaft, only the controllers read this timeout.
-    shorten(run, outage, run.setup.has_zookeeper() ? "brokers" : "controllers",
-            enforced_session_timeout(run.setup), std::max(kLeast, beat * 3));
+    sim::Duration longest = sim::Duration::zero();
+    for (const NodeSetup& node : run.setup.nodes) {
+        if (run.setup.has_zookeeper() || node.is_voter)
+            longest = std::max(longest, session_timeout_at(node.name, run.setup));
+    }
+    shorten(run, outage, run.setup.has_zookeeper() ? "brokers" : "controllers", longest,
+            std::max(kLeast, beat * 3));
 }
 
 void replica_lag(Situation& run, const Outage& outage) {
@@ -104,44 +113,25 @@ void transaction_timeout(Situation& run, const Outage& outage) {
 
 struct OutageRow {
     std::string_view key;  // Matched against Outage::setting.
-    std::string_view cost;
     void (*find)(Situation& run, const Outage& outage);
 };
 
-constexpr std::string_view kOfCopies =
-    "each replica needs its own broker, disk space and network traffic";
-constexpr std::string_view kOfInSync = "an acknowledged record may be on two replicas only";
-constexpr std::string_view kOfSession = "a broker that pauses for longer loses its partitions";
-constexpr std::string_view kOfVoters =
-    "the quorum needs more machines, and three racks to survive the loss of one rack";
-
 constexpr auto kOutageRows = std::to_array<OutageRow>({
-    {"replication.factor", kOfCopies, more_replicas},
-    {"offsets.topic.replication.factor",
-     "each replica needs its own broker, and an existing topic has to be reassigned",
-     more_replicas},
-    {"transaction.state.log.replication.factor",
-     "each replica needs its own broker, and an existing topic has to be reassigned",
-     more_replicas},
-    {"min.insync.replicas", kOfInSync, lower_min_isr},
-    {"transaction.state.log.min.isr", kOfInSync, lower_min_isr},
-    {"broker.session.timeout.ms", kOfSession, broker_session},
-    {"zookeeper.session.timeout.ms", kOfSession, broker_session},
-    {"replica.lag.time.max.ms", "a slow follower leaves the ISR sooner", replica_lag},
-    {"controller.quorum.voters", kOfVoters, more_voters},
-    {"zookeeper.connect", kOfVoters, more_voters},
-    {"group.instance.id", "each member needs a unique id that stays the same when it restarts",
-     instance_id},
-    {"session.timeout.ms",
-     "a longer pause causes a rebalance, and heartbeat.interval.ms must be at most a third of the "
-     "timeout",
-     member_session},
-    {"group.consumer.session.timeout.ms",
-     "a longer pause causes a rebalance, and group.consumer.min.session.timeout.ms must be lowered "
-     "too",
-     member_session},
-    {"max.poll.records", "the application calls poll() and commits more often", fewer_records},
-    {"transaction.timeout.ms", "a transaction that takes longer is aborted", transaction_timeout},
+    {"replication.factor", more_replicas},
+    {"offsets.topic.replication.factor", more_replicas},
+    {"transaction.state.log.replication.factor", more_replicas},
+    {"min.insync.replicas", lower_min_isr},
+    {"transaction.state.log.min.isr", lower_min_isr},
+    {"broker.session.timeout.ms", broker_session},
+    {"zookeeper.session.timeout.ms", broker_session},
+    {"replica.lag.time.max.ms", replica_lag},
+    {"controller.quorum.voters", more_voters},
+    {"zookeeper.connect", more_voters},
+    {"group.instance.id", instance_id},
+    {"session.timeout.ms", member_session},
+    {"group.consumer.session.timeout.ms", member_session},
+    {"max.poll.records", fewer_records},
+    {"transaction.timeout.ms", transaction_timeout},
 });
 
 /// For each broker that advertises an address that clients cannot reach, proposes the broker's own
@@ -152,28 +142,74 @@ void add_addresses(std::vector<Advice>& advice, const RunConfig& setup) {
     for (const WrongAddress& each : setup.wrong_addresses) {
         if (!brokers.insert(each.broker).second) continue;
         const std::string name = setup.node_name(each.broker);
-        advice.push_back({"", name, kKey, setup.value_of(KeyOwner::kBrokers, name, kKey),
-                          each.proposed,
-                          "clients that cannot resolve that host name need a separate listener"});
+        advice.push_back(
+            {"", name, kKey, setup.value_of(KeyOwner::kBrokers, name, kKey), each.proposed});
     }
 }
 
-/// A client that waits for a silent broker does not notice that the cluster has recovered. Only
-/// its own timeout can then shorten the wait.
-void add_request_timeout(std::vector<Advice>& advice, const RunConfig& setup,
-                         const ClientOutage& wait) {
-    if (wait.longest_request <= kShortTimeout) return;
-    const auto add = [&](KeyOwner owner, const std::string& name) {
-        const std::string key = "request.timeout.ms";
-        add_if_new(advice,
-                   {"", name, key, setup.value_of(owner, name, key), ValueText(kShortTimeout).text,
-                    "the client repeats a request that takes longer"});
+/// A client that waits for a silent broker, or has old metadata, does not notice that the cluster
+/// has recovered. Only its own timeouts can then shorten the wait.
+void add_timeouts_of_client(std::vector<Advice>& advice, const RunConfig& setup,
+                            const ClientOutage& wait) {
+    const auto lower = [&](const std::string& key, const ValueText& proposed) {
+        const auto add = [&](KeyOwner owner, const std::string& name) {
+            const std::string present = setup.value_of(owner, name, key);
+            if (std::atoll(present.c_str()) > std::atoll(proposed.text.c_str()))
+                add_if_new(advice, {"", name, key, present, proposed.text});
+        };
+        if (wait.activity == Activity::kWrite) return add(KeyOwner::kProducer, wait.client);
+        for (const ConsumerSetup& each : setup.consumers) {
+            if (wait.client == (each.membership ? "group " + each.membership->group : each.name))
+                add(KeyOwner::kConsumer, each.name);
+        }
     };
-    if (wait.activity == Activity::kWrite) return add(KeyOwner::kProducer, wait.client);
+    if (wait.longest_request > kShortTimeout) lower("request.timeout.ms", kShortTimeout);
+    if (wait.length() <= kOrdinaryFailover) return;
+    if (wait.own_reason == WaitReason::kProcessing) lower("max.poll.records", "1");
+    if (wait.own_reason == WaitReason::kOldMetadata) lower("metadata.max.age.ms", kShortTimeout);
+    if (wait.own_reason == WaitReason::kNoResponse && wait.longest_request * 4 < wait.length() * 3)
+        lower("socket.connection.setup.timeout.max.ms", sim::Duration::seconds(3));
+}
+
+std::vector<const ConsumerSetup*> members_of(const std::string& group, const RunConfig& setup) {
+    std::vector<const ConsumerSetup*> members;
     for (const ConsumerSetup& each : setup.consumers) {
-        if (wait.client == (each.membership ? "group " + each.membership->group : each.name))
-            add(KeyOwner::kConsumer, each.name);
+        if (each.membership && each.membership->group == group) members.push_back(&each);
     }
+    return members;
+}
+
+void add_members(std::vector<Advice>& advice, const std::string& group, std::int64_t wanted,
+                 const RunConfig& setup) {
+    const std::int64_t present = std::ssize(members_of(group, setup));
+    if (0 < present && present < wanted)
+        add_if_new(advice, {"", "group " + group, "members", std::to_string(present),
+                            std::to_string(wanted)});
+}
+
+/// Proposes up to four times as many members. A member beyond the partitions of a topic is idle.
+void add_members_for_lag(std::vector<Advice>& advice, const std::string& group,
+                         const RunConfig& setup) {
+    const auto members = members_of(group, setup);
+    std::int64_t partitions = 0;
+    for (const ConsumerSetup* member : members) {
+        for (const std::string& topic : member->topics)
+            partitions = std::max(partitions, std::ssize(setup.partitions_of(topic)));
+    }
+    add_members(advice, group, std::min(partitions, std::ssize(members) * 4), setup);
+}
+
+/// A member can take over from an absent one only if it exists, and if the other's session ends.
+void add_takeover(std::vector<Advice>& advice, Situation run, const Outage& outage) {
+    if (outage.kind != OutageKind::kDeadMember || outage.length() <= kOrdinaryFailover) return;
+    add_members(advice, outage.subject, 2, run.setup);
+    const auto members = members_of(outage.subject, run.setup);
+    if (members.empty()) return;
+    const bool is_classic =
+        run.setup.value_of(KeyOwner::kConsumer, members[0]->name, "group.protocol") != "consumer";
+    run.key = is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms";
+    member_session(run, outage);
+    for (Advice& change : run.changes) add_if_new(advice, std::move(change));
 }
 
 }  // namespace
@@ -183,24 +219,25 @@ void add_advice_for_outages(std::vector<Advice>& advice, const Situation& situat
     if (run_impact.longest_write_outage || run_impact.longest_read_outage)
         add_addresses(advice, situation.setup);
     for (const ClientOutage& each : situation.verdict.waits)
-        add_request_timeout(advice, situation.setup, each);
-    for (const Obstacle& each : run_impact.obstacles) {
-        if (each.change && each.span.length() > kShortTimeout) add_if_new(advice, *each.change);
+        add_timeouts_of_client(advice, situation.setup, each);
+    for (const Lead& lead : leads_of(situation.verdict)) {
+        if (lead.kind != Lead::Kind::kLag || lead.reader->busy * 2 < lead.reader->longest_delay)
+            continue;
+        add_members_for_lag(advice, lead.reader->reader, situation.setup);
     }
     for (const Outage& outage : run_impact.cluster_outages) {
         for (const OutageRow& row : kOutageRows) {
-            // A group that waits for a restarted member has two possible fixes.
+            // Some outages have a second fix: a shorter session, or more replicas.
             const bool is_other_fix =
-                outage.setting == "group.instance.id" && row.key == "session.timeout.ms";
+                (outage.setting == "group.instance.id" && row.key == "session.timeout.ms") ||
+                (outage.kind == OutageKind::kBelowMinIsr && &row == &kOutageRows.front());
             if (row.key != outage.setting && !is_other_fix) continue;
             Situation run = situation;
             run.key = row.key;
             row.find(run, outage);
-            for (Advice& change : run.changes) {
-                change.cost = row.cost;
-                add_if_new(advice, std::move(change));
-            }
+            for (Advice& change : run.changes) add_if_new(advice, std::move(change));
         }
+        add_takeover(advice, situation, outage);
     }
 }
 

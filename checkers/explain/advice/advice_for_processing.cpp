@@ -4,6 +4,7 @@
 #include "checkers/core/property_table.h"
 #include "checkers/explain/advice/advice_row.h"
 #include "checkers/properties/group/incident.h"
+#include "model/facts.h"
 
 namespace assize::checkers::advice_rules {
 
@@ -14,7 +15,7 @@ namespace {
 
 /// Returns false for the consumers that Assize itself adds for the final check.
 bool is_of_user(const ConsumerSetup& consumer) {
-    return !consumer.name.starts_with("reader-");
+    return model::role_of_process(consumer.name) != model::ProcessRole::kFinalReader;
 }
 
 bool is_violated(const Situation& run, Property property) {
@@ -241,59 +242,37 @@ void max_in_flight(Situation& run) {
     }
 }
 
-constexpr std::string_view kLaterEviction = "a group waits longer for a member that hangs";
-constexpr std::string_view kMorePolls = "the application calls poll() and commits more often";
-
 constexpr auto kProcessingRows = std::to_array<AdviceRow>({
     // --- Torn transactions, and records from aborted transactions.
-    {Impact::kTorn, Property::kReadCommitted, "isolation.level",
-     "consumers get the records of a transaction only after it has ended", isolation_level},
+    {Impact::kTorn, Property::kReadCommitted, "isolation.level", isolation_level},
 
     // --- Skipped records: a consumer passed over them, or they were deleted before it read them.
-    {Impact::kSkipped, Property::kAtLeastOnce, "auto.offset.reset",
-     "a consumer without a valid position reads all records that the log still has",
-     auto_offset_reset},
-    {Impact::kSkipped, Property::kAtLeastOnce, "commitSync()",
-     "after a crash, records since the last commit are processed again", commit_time},
-    {Impact::kSkipped, Property::kAtLeastOnce, "enable.auto.commit",
-     "the application has to commit the offsets of the records that it has processed", auto_commit},
-    {Impact::kSkipped, kAnyProperty, "retention.ms", "the topic needs more disk space",
-     retention_ms},
-    {Impact::kSkipped, kAnyProperty, "retention.bytes",
-     "only retention.ms limits the disk space of the topic", retention_bytes},
+    {Impact::kSkipped, Property::kAtLeastOnce, "auto.offset.reset", auto_offset_reset},
+    {Impact::kSkipped, Property::kAtLeastOnce, "commitSync()", commit_time},
+    {Impact::kSkipped, Property::kAtLeastOnce, "enable.auto.commit", auto_commit},
+    {Impact::kSkipped, kAnyProperty, "retention.ms", retention_ms},
+    {Impact::kSkipped, kAnyProperty, "retention.bytes", retention_bytes},
 
     // --- Repeated records: they are in the log twice, or have two results.
-    {Impact::kRepeated, Property::kAtMostOnce, "enable.idempotence",
-     "idempotence requires acks=all, and at most 5 requests in flight", idempotence},
-    {Impact::kRepeated, Property::kAtMostOnce, "acks", "each send waits for all in-sync replicas",
-     acks_for_idempotence},
+    {Impact::kRepeated, Property::kAtMostOnce, "enable.idempotence", idempotence},
+    {Impact::kRepeated, Property::kAtMostOnce, "acks", acks_for_idempotence},
     {Impact::kRepeated, Property::kExactlyOnce, "sendOffsetsToTransaction()",
-     "offsets are committed only together with the transaction", offsets_in_transaction},
-    {Impact::kRepeated, Property::kExactlyOnce, "ConsumerGroupMetadata",
-     "a worker that lost its partition has to abort its transaction", group_metadata},
-    {Impact::kRepeated, kAnyProperty, "max.poll.records", kMorePolls, max_poll_records},
-    {Impact::kRepeated, kAnyProperty, "max.poll.interval.ms", kLaterEviction, max_poll_interval},
-    {Impact::kRepeated, kAnyProperty, "offsets.retention.minutes",
-     "coordinators keep the offsets of unused groups for longer", offsets_retention},
-    {Impact::kRepeated, kAnyProperty, "offsets.topic.replication.factor",
-     "each commit is stored on more brokers, and an existing __consumer_offsets has to be "
-     "reassigned",
-     more_offsets_replicas},
-    {Impact::kRepeated, kAnyProperty, "log.flush.interval.messages",
-     "each append and each offset commit waits for the disk", flush_offsets},
-    {Impact::kRepeated, Property::kAtMostOnce, "producer.id.expiration.ms",
-     "brokers keep the state of idle producers in memory for longer", producer_id_expiration},
+     offsets_in_transaction},
+    {Impact::kRepeated, Property::kExactlyOnce, "ConsumerGroupMetadata", group_metadata},
+    {Impact::kRepeated, kAnyProperty, "max.poll.records", max_poll_records},
+    {Impact::kRepeated, kAnyProperty, "max.poll.interval.ms", max_poll_interval},
+    {Impact::kRepeated, kAnyProperty, "offsets.retention.minutes", offsets_retention},
+    {Impact::kRepeated, kAnyProperty, "offsets.topic.replication.factor", more_offsets_replicas},
+    {Impact::kRepeated, kAnyProperty, "log.flush.interval.messages", flush_offsets},
+    {Impact::kRepeated, Property::kAtMostOnce, "producer.id.expiration.ms", producer_id_expiration},
 
     // --- Reordered.
     {Impact::kReordered, Property::kOrderProducer, "max.in.flight.requests.per.connection",
-     "throughput is lower, because the producer waits for each response. With acks=all, "
-     "enable.idempotence=true keeps the order without this cost",
      max_in_flight},
 
     // --- Stuck.
-    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.records", kMorePolls, max_poll_records},
-    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.interval.ms", kLaterEviction,
-     max_poll_interval},
+    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.records", max_poll_records},
+    {Impact::kStuck, Property::kConsumersCatchUp, "max.poll.interval.ms", max_poll_interval},
 });
 
 }  // namespace

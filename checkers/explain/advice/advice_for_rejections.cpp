@@ -73,9 +73,15 @@ void max_message_bytes(Situation& run) {
     for (const ProducerSetup* producer : run.producers(names.producers))
         largest = std::max<std::int64_t>(largest, producer->largest_value);
     for (const TopicSetup* topic : run.topics(names.topics)) {
-        const std::int64_t limit = topic->max_message_bytes;
+        std::int64_t limit = topic->max_message_bytes;
+        // An operator may have changed the limit. It is 0 if its new value is not known.
+        for (const ClientError& error : run.verdict.run_impact.client_errors) {
+            const KeySetting* setting = sim::find_by(error.settings, run.key, &KeySetting::key);
+            if (setting && error.topic == topic->name) limit = std::atoll(setting->value.c_str());
+        }
         if (size_for(largest, 0) > limit || run.affected.too_large.topics.contains(topic->name))
-            run.propose("topic " + topic->name, limit, size_for(largest, limit));
+            run.propose("topic " + topic->name, limit > 0 ? ValueText(limit) : "unknown",
+                        size_for(largest, limit));
     }
 }
 
@@ -129,62 +135,42 @@ void to_nearest_limit(Situation& run) {
     });
 }
 
-constexpr std::string_view kFewerCopies =
-    "the internal topic has fewer replicas, unless you start more brokers instead";
-
 constexpr auto kRejectionRows = std::to_array<AdviceRow>({
     // --- Stuck.
-    {Impact::kStuck, Property::kConsumersCatchUp, "offsets.topic.replication.factor", kFewerCopies,
+    {Impact::kStuck, Property::kConsumersCatchUp, "offsets.topic.replication.factor",
      fewer_internal_replicas},
     {Impact::kStuck, Property::kTransactionsClose, "transaction.partition.verification.enable",
-     "the first write of a transaction to each partition needs one more request",
      transaction_verification},
 
     // --- Rejections by a healthy cluster.
-    {Impact::kRefused, kAnyProperty, "max.request.size", "each request can use more memory",
-     max_request_size},
-    {Impact::kRefused, kAnyProperty, "max.message.bytes",
-     "each request can use more memory, also in followers and consumers", max_message_bytes},
-    {Impact::kRefused, kAnyProperty, "delivery.timeout.ms",
-     "the application learns of a failure only after that time", delivery_timeout},
-    {Impact::kRefused, kAnyProperty, "request.timeout.ms",
-     "a producer notices later that a broker does not respond", request_timeout},
-    {Impact::kRefused, kAnyProperty, "buffer.memory", "the producer uses more memory",
+    {Impact::kRefused, kAnyProperty, "max.request.size", max_request_size},
+    {Impact::kRefused, kAnyProperty, "max.message.bytes", max_message_bytes},
+    {Impact::kRefused, kAnyProperty, "delivery.timeout.ms", delivery_timeout},
+    {Impact::kRefused, kAnyProperty, "request.timeout.ms", request_timeout},
+    {Impact::kRefused, kAnyProperty, "buffer.memory",
      [](Situation& run) { to_value(run, "33554432"); }},
     {Impact::kRefused, kAnyProperty, "cleanup.policy",
-     "the topic is no longer compacted, unless you give each record a key instead",
      [](Situation& run) { to_value(run, "delete"); }},
     {Impact::kRefused, kAnyProperty, "message.timestamp.type",
-     "records get the leader's timestamp instead of the producer's",
      [](Situation& run) { to_value(run, "LogAppendTime"); }},
-    {Impact::kRefused, kAnyProperty, "transaction.timeout.ms", "longer transactions are aborted",
-     to_other_setting},
-    {Impact::kRefused, kAnyProperty, "transaction.state.log.replication.factor", kFewerCopies,
+    {Impact::kRefused, kAnyProperty, "transaction.timeout.ms", to_other_setting},
+    {Impact::kRefused, kAnyProperty, "transaction.state.log.replication.factor",
      fewer_internal_replicas},
-    {Impact::kRefused, kAnyProperty, "transaction.state.log.min.isr", kFewerCopies,
-     fewer_internal_replicas},
-    {Impact::kRefused, kAnyProperty, "session.timeout.ms",
-     "the group needs that time to notice a dead member", to_nearest_limit},
-    {Impact::kRefused, kAnyProperty, "partition.assignment.strategy",
-     "to change the assignor, you first have to list both assignors on all members",
-     to_other_setting},
-    {Impact::kRefused, kAnyProperty, "group.instance.id", "each process needs an id of its own",
-     to_name_of_client},
-    {Impact::kRefused, kAnyProperty, "group.max.size", "the size of groups is no longer limited",
+    {Impact::kRefused, kAnyProperty, "transaction.state.log.min.isr", fewer_internal_replicas},
+    {Impact::kRefused, kAnyProperty, "session.timeout.ms", to_nearest_limit},
+    {Impact::kRefused, kAnyProperty, "partition.assignment.strategy", to_other_setting},
+    {Impact::kRefused, kAnyProperty, "group.instance.id", to_name_of_client},
+    {Impact::kRefused, kAnyProperty, "group.max.size",
      [](Situation& run) { to_value(run, "2147483647"); }},
     {Impact::kRefused, kAnyProperty, "group.consumer.max.size",
-     "the size of groups is no longer limited",
      [](Situation& run) { to_value(run, "2147483647"); }},
     {Impact::kRefused, kAnyProperty, "group.remote.assignor",
-     "the brokers spread partitions evenly over the members",
      [](Situation& run) { to_value(run, "uniform"); }},
     {Impact::kRefused, kAnyProperty, "auto.offset.reset",
-     "a consumer without a valid position reads all records that the log still has",
      [](Situation& run) { to_value(run, "earliest"); }},
 
     // --- Elections in a healthy cluster.
-    {Impact::kUnstable, kAnyProperty, "broker.heartbeat.interval.ms",
-     "brokers send more requests to the controller", heartbeat_interval},
+    {Impact::kUnstable, kAnyProperty, "broker.heartbeat.interval.ms", heartbeat_interval},
 });
 
 }  // namespace

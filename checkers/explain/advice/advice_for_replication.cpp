@@ -203,28 +203,19 @@ void flush_messages(Situation& run) {
 
 constexpr auto kReplicationRows = std::to_array<AdviceRow>({
     // --- Lost records: they were acknowledged but are not in any log.
-    {Impact::kLost, Property::kAckedSurvives, "acks", "each send waits for all in-sync replicas",
-     acks_for_lost},
-    {Impact::kLost, Property::kAckedSurvives, "unclean.leader.election.enable",
-     "a partition has no leader until an in-sync replica is back", unclean_election},
-    {Impact::kLost, Property::kAckedSurvives, "replicas",
-     "replication causes traffic between racks", replicas_in_other_racks},
-    {Impact::kLost, Property::kAckedSurvives, "replication.factor",
-     "each additional replica needs disk space and network traffic", replication_factor_for_lost},
-    {Impact::kLost, Property::kAckedSurvives, "min.insync.replicas",
-     "sends with acks=all fail with NOT_ENOUGH_REPLICAS while fewer replicas are in sync",
-     min_insync_replicas},
+    {Impact::kLost, Property::kAckedSurvives, "acks", acks_for_lost},
+    {Impact::kLost, Property::kAckedSurvives, "unclean.leader.election.enable", unclean_election},
+    {Impact::kLost, Property::kAckedSurvives, "replicas", replicas_in_other_racks},
+    {Impact::kLost, Property::kAckedSurvives, "replication.factor", replication_factor_for_lost},
+    {Impact::kLost, Property::kAckedSurvives, "min.insync.replicas", min_insync_replicas},
     {Impact::kLost, Property::kAckedSurvives, "eligible.leader.replicas.version",
-     "brokers and controllers need Kafka 4.0 or later", eligible_leader_replicas},
-    {Impact::kLost, Property::kAckedSurvives, "flush.messages",
-     "each append waits for the disk, which raises latency and lowers throughput", flush_messages},
+     eligible_leader_replicas},
+    {Impact::kLost, Property::kAckedSurvives, "flush.messages", flush_messages},
 
     // --- Stuck.
     {Impact::kStuck, Property::kClusterRecovers, "replication.factor",
-     "each additional replica needs disk space and network traffic", replication_factor_for_stuck},
-    {Impact::kStuck, Property::kClusterRecovers, "replicas",
-     "you have to reassign these partitions before you remove their brokers",
-     replicas_on_running_brokers},
+     replication_factor_for_stuck},
+    {Impact::kStuck, Property::kClusterRecovers, "replicas", replicas_on_running_brokers},
 });
 
 }  // namespace

@@ -76,14 +76,13 @@ struct Situation {
     bool is_by_power_loss(const Loss& loss) const;
 };
 
-/// A row of the advice table. It names an impact, and a configuration key whose value could have
-/// prevented that impact.
+/// A rule that proposes a row of remedies(). It names an impact, and a configuration key whose
+/// value could have prevented that impact.
 struct AdviceRow {
     Impact impact;
     /// The guarantee that would have held with the proposed value.
     std::optional<Property> property;
     std::string_view key;
-    std::string_view cost;
     /// Proposes a change for each client, topic or cluster whose value made the impact possible.
     void (*find)(Situation& run);
 };

@@ -1,11 +1,13 @@
 #include "checkers/explain/advice/advise.h"
 
 #include <algorithm>
+#include <cstdlib>
 #include <tuple>
 
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
 #include "checkers/explain/advice/advice_row.h"
+#include "checkers/explain/advice/remedies.h"
 
 namespace assize::checkers {
 
@@ -59,7 +61,7 @@ AffectedSends find_affected_sends(const state::Ledger& ledger,
 }  // namespace
 
 void Situation::propose(std::string where, ValueText present, ValueText proposed) {
-    changes.push_back({"", std::move(where), std::string(key), present.text, proposed.text, ""});
+    changes.push_back({"", std::move(where), std::string(key), present.text, proposed.text});
 }
 
 std::vector<const ProducerSetup*> Situation::producers(const std::set<std::string>& names) const {
@@ -135,13 +137,15 @@ std::vector<Advice> advise(const Verdict& verdict, const RunState& state,
             for (Advice& change : run.changes) {
                 if (!given.emplace(change.where, row.key, change.present).second) continue;
                 if (row.property) change.property = to_string(*row.property);
-                change.cost = row.cost;
                 all.push_back(std::move(change));
             }
         }
     }
     advice_rules::add_advice_for_causes(all, situation);
     advice_rules::add_advice_for_outages(all, situation);
+    for (Advice& each : all)
+        each.cost = cost_of_change(
+            each.key, std::atoll(each.proposed.c_str()) > std::atoll(each.present.c_str()));
     return all;
 }
 

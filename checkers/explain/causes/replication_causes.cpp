@@ -194,9 +194,9 @@ std::span<const CausalEvent> ReplicationCauses::about(const std::vector<SubjectR
         const auto found = partitions_.find(subject.name);
         if (found == partitions_.end()) continue;
         std::span<const CausalEvent> causes = found->second.causes;
-        const auto deletion = shadows_.last_deletion_named(topic_of(subject.name));
-        if (deletion && *deletion < impact) {
-            causes = {std::ranges::upper_bound(causes, *deletion, {}, &CausalEvent::effect),
+        for (const sim::EventId deletion : shadows_.deletions_named(topic_of(subject.name))) {
+            if (deletion >= impact) break;
+            causes = {std::ranges::upper_bound(causes, deletion, {}, &CausalEvent::effect),
                       causes.end()};
         }
         if (!causes.empty()) return causes;

@@ -7,41 +7,29 @@ namespace assize::checkers {
 
 namespace {
 
-/// Names a member that could not reach the coordinator for most of `span`, if there is one.
-std::optional<OutageCause> unreachable_member(const std::string& group, TimeSpan span,
-                                              const OutageEvidence& evidence) {
-    const auto& [run, times, faults, outages] = evidence;
+/// Names a member that the group had to wait for during `span`. If a session has expired at its
+/// end, any absence counts, because the group waits for the old process even after a restart.
+std::optional<OutageCause> silent_member(const std::string& group, TimeSpan span, bool has_expired,
+                                         const OutageEvidence& evidence) {
+    const auto& [run, times, faults, outages, replaced_leaders] = evidence;
     const Outages::Partition* offsets = outages.find(run.offsets_partition_of(group));
-    if (!offsets) return std::nullopt;
     const std::string coordinator =
-        run.setup().node_name(offsets->state_at(span.from + span.length() / 2).leader);
+        offsets ? run.setup().node_name(offsets->state_at(span.from + span.length() / 2).leader)
+                : "";
+    std::optional<OutageCause> cut_off;
     for (const ConsumerSetup& each : run.setup().consumers) {
         if (!each.membership || each.membership->group != group) continue;
-        if (faults.separated(each.name, coordinator, span))
-            return OutageCause{each.name + " was cut off from its coordinator", "", {each.name}};
-        // A member that has been gone for longer than its session is no longer awaited.
+        if (!cut_off && faults.separated(each.name, coordinator, span))
+            cut_off = {each.name + " was cut off from its coordinator", "", {each.name}};
         const auto* absence = times.absence_of(each.name, span);
-        if (times.was_mostly_absent(each.name, span) && !absence->is_in_order &&
-            span.to <= absence->span.from + each.membership->session_timeout + kOrdinaryWait)
+        if (!absence || absence->is_in_order) continue;
+        // A member that has been gone for longer than its session is no longer awaited.
+        if (has_expired ||
+            (times.was_mostly_absent(each.name, span) &&
+             span.to <= absence->span.from + each.membership->session_timeout + kOrdinaryWait))
             return cause_by(*absence);
     }
-    return std::nullopt;
-}
-
-/// Returns why a group had to wait for a member during `span`. The function searches a whole
-/// session timeout for the member's absence, because the group waits for the old process even
-/// if the member has already restarted.
-OutageCause why_member_was_silent(const MembershipSetup& member, TimeSpan span,
-                                  const OutageEvidence& evidence) {
-    const auto& [run, times, faults, outages] = evidence;
-    for (const ConsumerSetup& each : run.setup().consumers) {
-        if (!each.membership || each.membership->group != member.group) continue;
-        const auto* absence =
-            times.absence_of(each.name, {span.to - member.session_timeout, span.to});
-        if (absence && !absence->is_in_order) return cause_by(*absence);
-    }
-    return unreachable_member(member.group, {span.to - member.session_timeout, span.to}, evidence)
-        .value_or(OutageCause{"the heartbeats of a member did not arrive"});
+    return cut_off;
 }
 
 }  // namespace
@@ -49,7 +37,7 @@ OutageCause why_member_was_silent(const MembershipSetup& member, TimeSpan span,
 OutageCause why_member_is_awaited(const std::string& group, const std::string& owner, TimeSpan span,
                                   const RunTimes::Absence* absence,
                                   const OutageEvidence& evidence) {
-    const auto& [run, times, faults, outages] = evidence;
+    const auto& [run, times, faults, outages, replaced_leaders] = evidence;
     const ConsumerSetup* consumer = run.setup().consumer(owner);
     const Outages::Group known = outages.group(group);
     const bool has_expired = std::ranges::any_of(
@@ -57,9 +45,14 @@ OutageCause why_member_is_awaited(const std::string& group, const std::string& o
     if (!consumer || !consumer->membership)
         return absence ? cause_by(*absence) : OutageCause{"its members changed"};
     const MembershipSetup& member = *consumer->membership;
+    const auto value_of = [&](const char* key) {
+        return evidence.run.setup().value_of(KeyOwner::kConsumer, owner, key);
+    };
+    const bool is_classic = value_of("group.protocol") != "consumer";
+    const bool is_static = !value_of("group.instance.id").empty();
     const auto until_member_expires = [&](const OutageCause& start) {
         return until_timeout(
-            start, known.is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
+            start, is_classic ? "session.timeout.ms" : "group.consumer.session.timeout.ms",
             member.session_timeout);
     };
     // A new coordinator starts the sessions of all members again.
@@ -69,9 +62,12 @@ OutageCause why_member_is_awaited(const std::string& group, const std::string& o
     }
     if (has_expired && span.to - (renewal ? renewal->at : span.from) <=
                            member.session_timeout * 5 / 4 + kOrdinaryWait) {
+        const OutageCause silent =
+            silent_member(group, {span.to - member.session_timeout, span.to}, true, evidence)
+                .value_or(OutageCause{"the heartbeats of a member did not arrive"});
         OutageCause cause = until_member_expires(
-            (absence ? cause_by(*absence) : why_member_was_silent(member, span, evidence)) +
-            (absence && absence->is_in_order && known.is_static
+            (absence ? cause_by(*absence) : silent) +
+            (absence && absence->is_in_order && is_static
                  ? ". A static member (group.instance.id) does not leave its group, so the "
                    "group waited for its"
                  : ", and the group waited for that member's"));
@@ -83,17 +79,17 @@ OutageCause why_member_is_awaited(const std::string& group, const std::string& o
         // Suggest group.instance.id if the member came back early. As a static member, it would
         // have got its partitions back immediately. This works only in a classic group.
         const bool is_back = absence && !times.was_mostly_absent(owner, span);
-        if (is_back && known.is_classic && !known.is_static) cause.setting = "group.instance.id";
+        if (is_back && is_classic && !is_static) cause.setting = "group.instance.id";
         return cause;
     }
-    if (absence && absence->is_in_order && !known.is_static && span.length() <= kOrdinaryWait)
+    if (absence && absence->is_in_order && !is_static && span.length() <= kOrdinaryWait)
         return {owner + " had left the group, and the rebalance had not finished yet"};
-    if (absence && known.is_static && span.length() <= member.session_timeout) {
+    if (absence && is_static && span.length() <= member.session_timeout) {
         return until_member_expires(cause_by(*absence) +
                                     ", and a static member keeps its partitions for up to");
     }
     if (absence) return cause_by(*absence);
-    if (const auto missing = unreachable_member(group, span, evidence)) return *missing;
+    if (const auto missing = silent_member(group, span, false, evidence)) return *missing;
     if (member.longest_processing * 2 < span.length()) {
         return {"not all members had rejoined the group"};
     }

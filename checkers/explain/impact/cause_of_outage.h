@@ -7,12 +7,13 @@
 #include <vector>
 
 #include "checkers/explain/impact/run_times.h"
+#include "sim/sentence.h"
 
 namespace assize::checkers {
 
 /// The fields have the same meaning as in Outage.
 struct OutageCause {
-    std::string text;
+    sim::Sentence text;
     std::string setting = {};
     std::vector<std::string> processes = {};
     std::vector<sim::EventId> events = {};

@@ -24,6 +24,7 @@ struct ErrorCase {
     const ClientError& error;
     Circumstance circumstance;
     const RunConfig& setup;
+    const DynamicSettings& changes;
 
     /// Returns the setting that a placeholder refers to. For the owner "members", returns one
     /// setting for each distinct value in the group.
@@ -42,7 +43,9 @@ struct ErrorCase {
         return all;
     }
     std::string value(KeyOwner owner, std::string_view name, std::string_view key) const {
-        return setup.value_of(owner, name, key);
+        const std::string initial = setup.value_of(owner, name, key);
+        if (owner != KeyOwner::kTopic && owner != KeyOwner::kBrokers) return initial;
+        return changes.value_of(std::string(name), std::string(key), error.first).value_or(initial);
     }
     std::vector<std::string> other_members() const {
         const ConsumerSetup* own = setup.consumer(error.client);
@@ -312,12 +315,13 @@ Circumstance circumstance_of(model::Awaited awaited) {
 /// Fills in the cause, the settings and `is_refusal` of an error from kErrorTable. An error that is
 /// not in the table is left unchanged.
 /// Source: the documentation of Kafka's exceptions and configuration keys.
-void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& setup) {
+void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& setup,
+               const DynamicSettings& changes) {
     if (circumstance == Circumstance::kInvented) {
         error.cause = "a fault injected this error";
         return;
     }
-    const ErrorCase one{error, circumstance, setup};
+    const ErrorCase one{error, circumstance, setup, changes};
     const auto row = std::ranges::find_if(kErrorTable, [&](const ErrorRow& each) {
         return (each.call.empty() || each.call == error.call) &&
                names_in(each.errors).contains(error.error) && (!each.applies || each.applies(one));
@@ -348,6 +352,9 @@ void add_cause(ClientError& error, Circumstance circumstance, const RunConfig& s
 }  // namespace
 
 void ClientErrors::on_event(const Events& event) {
+    if (const auto* change = event.as<model::ConfigChanged>())
+        return settings_.add(*change, event.id);
+    if (const auto* fault = event.as<model::FaultBegan>()) return settings_.add(*fault, event.id);
     if (!event.emitter) return;
     const std::string client(trace_.name(event.emitter->process));
     const auto add = [&](std::string_view call, std::string_view error,
@@ -487,8 +494,15 @@ std::vector<ClientError> ClientErrors::summarize(const OutageEvidence& evidence)
         ClientError*& same =
             known[{{error.client, error.call, error.error, error.topic}, circumstance}];
         if (!same) {
-            add_cause(error, circumstance, run.setup());
-            const std::array key{error.client, error.call, error.error, error.topic, error.cause};
+            add_cause(error, circumstance, run.setup(), settings_);
+            const auto* refusal = run.access_refusals().last_of(error.client, run.processes());
+            if (error.error == "SASL_AUTHENTICATION_FAILED" && refusal &&
+                refusal->resource.empty() && refusal->operation != "login")
+                error.cause =
+                    "the TLS handshake failed (SslAuthenticationException has no error code of its "
+                    "own)";
+            const std::array<std::string, 5> key{error.client, error.call, error.error, error.topic,
+                                                 error.cause};
             same = &by_cause.try_emplace(key, error).first->second;
         }
         same->times += 1;

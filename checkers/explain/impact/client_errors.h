@@ -11,6 +11,7 @@
 #include "checkers/core/event_of.h"
 #include "checkers/core/run_config.h"
 #include "checkers/core/run_impact.h"
+#include "checkers/explain/impact/dynamic_settings.h"
 #include "checkers/explain/impact/outage_causes.h"
 #include "checkers/properties/run_state.h"
 #include "model/facts.h"
@@ -46,7 +47,8 @@ public:
         EventOf<model::CallFailed, model::OffsetCommitBegan, model::OffsetCommitEnded,
                 model::ProducerFailed, model::TransactionEnded, model::ProducerBatchRetried,
                 model::ConsumerRebalanceBegan, model::ConsumerRebalanceEnded, model::AnswerInvented,
-                model::ProducerTimedOut, model::GroupMemberRemoved>;
+                model::ProducerTimedOut, model::GroupMemberRemoved, model::ConfigChanged,
+                model::FaultBegan>;
 
     /// Requires: `trace` outlives this object.
     explicit ClientErrors(const sim::Trace& trace) : trace_(trace) {}
@@ -75,6 +77,7 @@ private:
                                          const OutageEvidence& evidence) const;
 
     const sim::Trace& trace_;
+    DynamicSettings settings_;
     std::vector<Told> told_;
     /// The commits whose result the application waits for, by process and number.
     std::set<std::pair<std::string, std::int64_t>> awaited_commits_;

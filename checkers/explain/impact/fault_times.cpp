@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <sstream>
 #include <utility>
 
 #include "checkers/core/field.h"
@@ -56,7 +57,10 @@ void FaultTimes::on_event(const Events& event) {
         const bool blocks = names_in("cut partition stall").contains(began->action);
         faults_.insert_or_assign(began->fault,
                                  Fault{{event.at, lasts ? sim::Instant::never() : event.at},
-                                       blocks ? began->sides : decltype(began->sides)()});
+                                       blocks ? began->sides : decltype(began->sides)(),
+                                       names_in(began->action == "refuse" ? began->targets : "")});
+        std::istringstream ring(began->form == model::FaultForm::kRing ? began->arguments : "");
+        for (std::string name; ring >> name;) faults_.at(began->fault).ring.push_back(name);
     } else if (const auto* ended = event.as<model::FaultEnded>()) {
         last_at_ = event.at;
         if (open_.erase(ended->fault) > 0) faults_.at(ended->fault).span.to = event.at;
@@ -70,8 +74,20 @@ bool FaultTimes::separated(const std::string& one, const std::string& other, Tim
             return sim::find_where(fault.sides,
                                    [&](const auto& side) { return sim::contains(side, name); });
         };
-        return overlap(fault.span, span) * 2 >= span.length() && side_of(one) && side_of(other) &&
-               side_of(one) != side_of(other);
+        if (overlap(fault.span, span) * 2 < span.length()) return false;
+        if (sim::contains(fault.ring, one) && sim::contains(fault.ring, other)) {
+            const auto steps =
+                std::abs(std::ranges::find(fault.ring, one) - std::ranges::find(fault.ring, other));
+            return 1 < steps && steps < std::ssize(fault.ring) - 1;
+        }
+        return side_of(one) && side_of(other) && side_of(one) != side_of(other);
+    });
+}
+
+bool FaultTimes::refuses(const std::string& node, TimeSpan span) const {
+    return std::ranges::any_of(faults_, [&](const auto& each) {
+        return each.second.refusing.contains(node) &&
+               overlap(each.second.span, span) * 2 >= span.length();
     });
 }
 

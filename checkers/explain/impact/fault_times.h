@@ -34,6 +34,8 @@ public:
     /// Returns true if a fault let no traffic pass between two processes, in one direction or in
     /// both, for at least half of the span.
     bool separated(const std::string& one, const std::string& other, TimeSpan span) const;
+    /// Returns true if a fault made a node refuse connections for at least half of the span.
+    bool refuses(const std::string& node, TimeSpan span) const;
     /// Returns the first time in `span` at which a fault was active, or Instant::never().
     sim::Instant first_active(TimeSpan span) const;
     /// Returns the start of a send whose event is at `at`. The time that the record seems to have
@@ -51,6 +53,8 @@ private:
     struct Fault {
         TimeSpan span;
         std::vector<std::vector<std::string>> sides;  // Empty unless the fault blocks all traffic.
+        std::set<std::string, std::less<>> refusing;
+        std::vector<std::string> ring = {};  // Each of these reaches only its two neighbours.
     };
 
     std::map<std::int64_t, Fault> faults_;  // By the fault's number in the plan.

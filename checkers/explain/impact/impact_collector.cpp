@@ -62,29 +62,11 @@ std::vector<FailedSends> failed_sends(const std::vector<ErrorSummary>& errors) {
     return all;
 }
 
-/// Returns true if a process kept failing after the faults. The delay between restarts can grow to
-/// minutes, so it also suffices that the reason for its earlier failed starts still exists.
-bool is_in_restart_loop(const std::string& process, const RunState& run) {
-    constexpr std::int64_t kFailures = 2;
-    const auto follows_faults = [&](const ProcessHistory::Death& each) {
-        // A node exits by itself only if it fails, but a consumer may just leave its group.
-        const bool is_failure = each.how != sim::Death::kReturned || run.setup().is_node(process);
-        return is_failure && run.healing().began && each.at > run.healing().began_at;
-    };
-    const auto ends_each_start = [&](const Obstacle* each) {
-        return each->process == process && each->times >= kFailures &&
-               (each->kind == ObstacleKind::kProbe || each->kind == ObstacleKind::kWrongId);
-    };
-    return std::ranges::count_if(run.processes().find(process).deaths, follows_faults) >=
-               kFailures ||
-           std::ranges::any_of(run.obstacles().lasting_at(run.now()), ends_each_start);
-}
-
 template <class Setup>
 std::vector<std::string> find_restart_loops(const std::vector<Setup>& all, const RunState& run) {
     std::vector<std::string> names;
     for (const Setup& each : all) {
-        if (is_in_restart_loop(each.name, run)) names.push_back(each.name);
+        if (run.is_in_restart_loop(each.name)) names.push_back(each.name);
     }
     return names;
 }
@@ -131,7 +113,7 @@ RunImpact ImpactCollector::add_up(const Verdict& verdict, const RunState& run) c
     count_sends(run_impact, run);
     run_impact.outages = outages_.summarize();
     run_impact.elections = outages_.elections();
-    const OutageEvidence evidence{run, times_, faults_, outages_};
+    const OutageEvidence evidence = this->evidence(run);
     run_impact.latency = latencies_.acknowledged().summarize();
     run_impact.end_to_end = flow_.end_to_end().summarize();
     run_impact.rebalances = outages_.rebalances();

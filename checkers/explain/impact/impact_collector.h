@@ -53,7 +53,8 @@ public:
           client_errors_(run.trace()),
           flow_(run.trace(), run.setup(), faults_),
           times_(run),
-          outages_(run, faults_) {}
+          outages_(run, faults_),
+          replaced_leaders_(run) {}
 
     /// Must be called for every event, starting with the first event of the run.
     void on_event(const Events& event);
@@ -64,7 +65,11 @@ public:
     /// events arrive after this call.
     RunImpact add_up(const Verdict& verdict, const RunState& run) const;
 
-    OutageEvidence evidence(const RunState& run) const { return {run, times_, faults_, outages_}; }
+    OutageEvidence evidence(const RunState& run) const {
+        return {run, times_, faults_, outages_, replaced_leaders_};
+    }
+    /// This collector has its own route, because it needs the frequent MessageSent events.
+    ReplacedLeaders& replaced_leaders() { return replaced_leaders_; }
     const PeriodLatencies& send_latency() const { return latencies_.acknowledged(); }
     const PeriodLatencies& end_to_end() const { return flow_.end_to_end(); }
     const ClientErrors& client_errors() const { return client_errors_; }
@@ -86,6 +91,7 @@ private:
     Flow flow_;
     RunTimes times_;
     Outages outages_;
+    ReplacedLeaders replaced_leaders_;
     Throttling throttling_;
 };
 

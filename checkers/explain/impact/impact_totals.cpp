@@ -175,8 +175,9 @@ private:
              .records = broken,
              .of = are_aborted ? broken + exposure_of(verdict_, Property::kAtomicity, "aborted")
                                : exposure_of(verdict_, Property::kAtomicity, "transactions"),
-             .what = are_aborted ? std::string(kAbortedButRead) : "transactions",
-             .property = std::string(to_string(Property::kAtomicity))});
+             .what = are_aborted ? "aborted transactions" : "transactions",
+             .property = std::string(to_string(Property::kAtomicity)),
+             .unit = are_aborted ? ImpactUnit::kAbortedTransactions : ImpactUnit::kOther});
         const PropertyVerdict* isolation = verdict_.find(Property::kReadCommitted);
         if (!isolation || !isolation->has_violation()) return;
         // With read_uncommitted, it is normal to read a record before it is committed. In that
@@ -230,7 +231,10 @@ private:
                  .records = each.repeated,
                  .of = each[RecordClass::kProcessed],
                  .what = fmt::format("records that {} processed", name_of_reader(each)),
-                 .sentence = name_of_reader(each) + " received these records more than once"});
+                 .sentence = name_of_reader(each) +
+                             (each.starts_over ? " has no group that stores its offsets, so it "
+                                                 "began at the earliest offset after its restart"
+                                               : " received these records more than once")});
         }
     }
 
@@ -460,7 +464,8 @@ std::vector<ImpactTotal> find_refusals(const OutageEvidence& evidence,
                               told_in_words(error)});
         } else if (error.is_refusal && error.call == "poll" &&
                    consumers.insert(error.client).second) {
-            add("", {Impact::kRefused, 1, all_consumers, "consumers", "", told_in_words(error)});
+            add("", {Impact::kRefused, 1, all_consumers, "consumers", "", told_in_words(error), "",
+                     ImpactUnit::kConsumers});
         }
     }
     std::vector<ImpactTotal> impacts;

@@ -118,13 +118,36 @@ private:
         return {span.from, std::min(span.to, span.from + kNoticedWait)};
     }
 
-    OutageCause until_session_ends(const OutageCause& start) const {
-        return until_timeout(start, session_key(setup_), session_timeout_);
+    /// Returns the timeout of a broker's session that ends with `span`.
+    sim::Duration session_of(const std::string& broker, TimeSpan span) const {
+        const auto next = outages.activations().upper_bound(span.to);
+        const bool is_own = setup_.has_zookeeper() || next == outages.activations().begin();
+        return session_timeout_at(is_own ? broker : std::prev(next)->second, setup_);
     }
+
+    OutageCause until_session_ends(const OutageCause& start, sim::Duration session) const {
+        return until_timeout(start, session_key(setup_), session);
+    }
+
     /// Returns true if `span` is short enough to be explained by a broker's session timeout and the
     /// recovery that follows.
-    bool is_within_session(TimeSpan span) const {
-        return span.length() <= session_timeout_ * 5 / 4 + kNoticedWait * 2;
+    static bool is_within_session(TimeSpan span, sim::Duration session) {
+        return span.length() <= session * 5 / 4 + kNoticedWait * 2;
+    }
+
+    /// Returns true if `span` ended one session after the cluster had got a controller again. A new
+    /// controller or ZooKeeper leader renews the sessions of all brokers, including a dead one's.
+    bool ends_with_renewed_session(const std::string& broker, TimeSpan span) const {
+        const sim::Duration session = session_of(broker, span);
+        return span.to < run.now() && std::ranges::any_of(
+                                          outages.without_controller(),
+                                          [&](TimeSpan each) {
+                                              const TimeSpan rest{each.to, span.to};
+                                              return span.from < each.to &&
+                                                     rest.length() >= session * 3 / 4 &&
+                                                     is_within_session(rest, session) &&
+                                                     times.was_mostly_absent(broker, rest);
+                                          });
     }
 
     // --- Controllers.
@@ -133,8 +156,8 @@ private:
     /// expire. This requires that the quorum was available for most of the last session timeout in
     /// `span`. Otherwise the wait may have been for the quorum, because ZooKeeper renews all
     /// sessions when it elects a leader.
-    bool waited_for_controller_session(TimeSpan span) const {
-        const TimeSpan last{span.to - session_timeout_ * 3 / 4, span.to};
+    bool waited_for_controller_session(TimeSpan span, sim::Duration session) const {
+        const TimeSpan last{span.to - session * 3 / 4, span.to};
         const std::vector<std::string> voters = run.voters();
         const auto down = std::ranges::count_if(voters, [&](const std::string& name) {
             return times.absence_of(name, last) != nullptr;
@@ -144,7 +167,8 @@ private:
     }
 
     void find_controller(TimeSpan span) {
-        const std::vector<std::string> voters = run.voters();
+        const auto voters = setup_.has_dynamic_quorum ? std::vector<std::string>() : run.voters();
+        const sim::Duration session = session_of(outages.controller_at(span.from), span);
         const bool has_zookeeper = setup_.has_zookeeper() && !voters.empty();
         const auto down = std::ranges::count_if(
             voters, [&](const std::string& name) { return times.was_mostly_absent(name, span); });
@@ -159,10 +183,11 @@ private:
                 if (times.was_mostly_absent(name, span)) cause.processes.push_back(name);
             }
             if (has_zookeeper) cause.text += ", so the ensemble had no quorum";
-            if (has_zookeeper && waited_for_controller_session(span)) {
+            if (has_zookeeper && waited_for_controller_session(span, session)) {
                 cause.text =
                     until_session_ends(
-                        cause + ", and afterwards the old controller's session expired only after")
+                        cause + ", and afterwards the old controller's session expired only after",
+                        session)
                         .text;
             }
             // Suggest a larger quorum only if at most two voters are down. With more failures, even
@@ -170,9 +195,9 @@ private:
             if (down <= 2) {
                 cause.setting = has_zookeeper ? "zookeeper.connect" : "controller.quorum.voters";
             }
-        } else if (absence && has_zookeeper && is_within_session(span)) {
-            cause = until_session_ends(cause_by(*absence) +
-                                       ", and a controller is replaced only after");
+        } else if (absence && has_zookeeper && is_within_session(span, session)) {
+            cause = until_session_ends(
+                cause_by(*absence) + ", and a controller is replaced only after", session);
         } else {
             cause = (absence ? cause_by(*absence) + ", and " : cause) +
                     "no other controller was elected";
@@ -211,6 +236,7 @@ private:
         const Outages::State& state = partition.state_at(span.from);
         const std::string leader = setup_.node_name(state.leader);
         OutageCause cause = missing_at_begin({state.leader}, span, leader);
+        const sim::Duration session = session_of(leader, span);
         const bool was_absent = !cause.processes.empty();
         if (!was_absent) cause.name(leader, leader + " stopped being the leader");
         const std::string rejoin =
@@ -218,7 +244,8 @@ private:
                 ? ""
                 : until_session_ends(
                       {"; after its restart " + leader +
-                       " could not register until its old session had expired, after"})
+                       " could not register until its old session had expired, after"},
+                      session)
                       .text;
         if (state.replicas.size() == 1)
             return cause.fixed_by(keys.replicas) +
@@ -230,20 +257,14 @@ private:
         if (!has_successor)
             return cause.fixed_by(keys.replicas) + ", and no other in-sync replica was running" +
                    rejoin;
-        if (was_absent && span.length() > kNoticedWait && is_within_session(span))
-            return until_session_ends(cause + ", and a leader is replaced only after");
-        if (!is_mostly(Kind::kNoController, "", span)) return cause;
+        if (was_absent && span.length() > kNoticedWait && is_within_session(span, session))
+            return until_session_ends(cause + ", and a leader is replaced only after", session);
+        const bool is_renewed = ends_with_renewed_session(leader, span);
+        if (!is_renewed && !is_mostly(Kind::kNoController, "", span)) return cause;
         cause.text += ", and no controller could elect another leader";
-        // A new controller or a new ZooKeeper leader renews the sessions of all brokers, including
-        // a dead leader's. The partition may therefore have waited for another session timeout.
-        const bool waited_for_session =
-            std::ranges::any_of(outages.without_controller(), [&](TimeSpan each) {
-                const TimeSpan rest{each.to, span.to};
-                return rest.length() >= session_timeout_ * 3 / 4 && is_within_session(rest) &&
-                       times.was_mostly_absent(leader, rest);
-            });
-        if (!waited_for_session || span.to == run.now()) return cause;
-        return until_session_ends(cause + "; afterwards its session expired only after");
+        return is_renewed ? until_session_ends(
+                                cause + "; afterwards its session expired only after", session)
+                          : cause;
     }
 
     OutageCause why_below_min_isr(const Outages::State& state, const ReplicationKeys& keys,
@@ -262,34 +283,56 @@ private:
                            state.replicas.size(), keys.min_isr, state.min_isr);
     }
 
-    /// Names the followers whose removal from the ISR has ended a stall.
-    OutageCause dropped_followers(const Outages::State& before, const Outages::State& after) const {
-        constexpr const char* kClause = " did not copy the new records";
+    /// Names the followers that ended a stall by leaving the ISR, or by copying the records at
+    /// last.
+    OutageCause late_followers(const Outages::Partition& partition, TimeSpan span) const {
+        const Outages::State &before = partition.state_at(span.from),
+                             &after = partition.state_at(span.to);
         OutageCause cause;
         for (const std::int32_t broker : before.isr) {
-            if (before.leader == after.leader && !sim::contains(after.isr, broker))
-                cause.name(setup_.node_name(broker), setup_.node_name(broker) + kClause);
+            const std::string name = setup_.node_name(broker);
+            if (before.leader == after.leader && !sim::contains(after.isr, broker)) {
+                cause.name(name, name + " did not copy the new records");
+            } else if (sim::value_or_empty(partition.slow_followers, span.from).contains(broker)) {
+                cause.name(name, fmt::format("the replication from {} to {} was slow",
+                                             setup_.node_name(before.leader), name));
+            }
         }
-        return cause.processes.empty() ? OutageCause{"a follower"} + kClause : cause;
+        return cause.processes.empty() ? OutageCause{"a follower did not confirm the new records"}
+                                       : cause;
     }
 
     OutageCause why_stalled(const Outages::Partition& partition, TimeSpan span) const {
         const Outages::State& state = partition.state_at(span.from);
         OutageCause cause = missing_at_begin(state.isr, span, setup_.node_name(state.leader));
-        const auto is_absent = [&](const std::string& name) {
+        const std::string* absent = sim::find_where(cause.processes, [&](const std::string& name) {
             return times.absence_of(name, begin_of(span)) != nullptr;
-        };
-        const bool is_fenced =
-            std::ranges::any_of(cause.processes, is_absent) && is_within_session(span);
-        if (cause.processes.empty()) cause = dropped_followers(state, partition.state_at(span.to));
+        });
+        const sim::Duration session = session_of(absent ? *absent : "", span);
+        const bool is_fenced = absent && is_within_session(span, session);
+        if (absent && !is_fenced && ends_with_renewed_session(*absent, span)) {
+            return until_session_ends(cause +
+                                          ", and without a controller the ISR cannot shrink; "
+                                          "afterwards its session expired only after",
+                                      session);
+        }
+        if (cause.processes.empty()) cause = late_followers(partition, span);
         const sim::Duration lag = setup_.cluster.replica_lag_time_max;
         if (!is_fenced && is_mostly(Kind::kNoController, "", span))
             return cause + ", and without a controller the ISR cannot shrink";
-        if (is_fenced && session_timeout_ <= lag)
-            return until_session_ends(cause + ", and a replica leaves the ISR only after");
+        if (is_fenced && session <= lag)
+            return until_session_ends(cause + ", and a replica leaves the ISR only after", session);
+        // In an orderly election, the stall ends a moment before the new leader starts.
+        if (const std::int32_t next = partition.state_at(span.to + kHandover).leader;
+            next != state.leader)
+            return cause.fixed_by(is_within_session(span, session) ? session_key(setup_)
+                                                                   : "replica.lag.time.max.ms") +
+                   fmt::format(", and the stall lasted until {} became the leader",
+                               setup_.node_name(next));
         if (span.length() > lag * 3 / 2 + kNoticedWait)
             return cause + ", and the ISR did not shrink";
-        if (!is_fenced && span.length() < lag / 2) return cause;
+        if (!is_fenced && span.length() < lag * 3 / 4)
+            return cause.fixed_by("replica.lag.time.max.ms");
         return until_timeout(cause + ", and a replica leaves the ISR only after",
                              "replica.lag.time.max.ms", lag);
     }
@@ -391,7 +434,7 @@ private:
                     ", and the group had no coordinator that could reassign the partition";
             } else if (cause.setting.empty() && span.length() > kOrdinaryWait &&
                        !times.was_mostly_absent(owner, span)) {
-                cause.text += " at first. The cause of the remaining wait is not known";
+                cause.text += " at first. That does not explain the remaining wait";
             }
             return add(Kind::kDeadMember, group, span,
                        fmt::format("group {} had no running owner of {}", group, partition),
@@ -453,7 +496,14 @@ private:
         const auto timeout =
             producer ? times.transaction_timeout(producer->transactional_id, span) : std::nullopt;
         const bool is_committed = marker && marker->part == state::TransactionPart::kCommitMarker;
-        if (is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
+        // A producer that waits for its sends has not asked its coordinator yet.
+        const bool is_sending =
+            std::ranges::any_of(times.server_waits(name, span), [&](const auto& each) {
+                return each.api == "Produce" && overlap(each.span, span) * 4 >= span.length() * 3;
+            });
+        if (is_sending)
+            cause.text = name + " was still waiting for the response to a Produce request";
+        if (!is_sending && is_mostly(Kind::kNoTransactionCoordinator, name, span)) {
             cause = {fmt::format("{} had no coordinator that could end the transaction", name)};
         } else if (is_mostly(Kind::kNoLeader, partition, span) ||
                    is_mostly(Kind::kBelowMinIsr, partition, span) ||
@@ -468,7 +518,7 @@ private:
                 until_timeout(cause + ", and the coordinator aborted the transaction only after",
                               "transaction.timeout.ms", producer->transaction_timeout);
             cause.events.push_back(*timeout);
-        } else if (!absence && wait.length() > kOrdinaryWait) {
+        } else if (!absence && !is_sending && wait.length() > kOrdinaryWait) {
             cause.text = fmt::format(
                 "the marker was written {} ms after {} had started to end the transaction",
                 sim::whole_ms(wait.length()), name);
@@ -484,20 +534,14 @@ private:
 
     const RunConfig& setup_ = run.setup();
     const state::Ledger& ledger_ = run.ledger();
-    const sim::Duration session_timeout_ = enforced_session_timeout(setup_);
     std::vector<OutageTime> found_;
 };
 
 }  // namespace
 
-sim::Duration enforced_session_timeout(const RunConfig& setup) {
-    const bool has_zookeeper = setup.has_zookeeper();
-    std::set<std::string> values;
-    for (const NodeSetup& node : setup.nodes) {
-        if (has_zookeeper ? node.is_broker : node.is_voter)
-            values.insert(setup.value_of(KeyOwner::kBrokers, node.name, session_key(setup)));
-    }
-    const auto own = sim::parse_number<std::int64_t>(values.size() == 1 ? *values.begin() : "");
+sim::Duration session_timeout_at(const std::string& node, const RunConfig& setup) {
+    const auto own = sim::parse_number<std::int64_t>(
+        setup.value_of(KeyOwner::kBrokers, node, session_key(setup)));
     return own ? sim::Duration::milliseconds(*own) : setup.cluster.session_timeout;
 }
 

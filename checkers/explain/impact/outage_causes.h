@@ -6,6 +6,7 @@
 #include "checkers/core/run_impact.h"
 #include "checkers/explain/impact/fault_times.h"
 #include "checkers/explain/impact/outages.h"
+#include "checkers/explain/impact/replaced_leaders.h"
 #include "checkers/explain/impact/run_times.h"
 #include "checkers/properties/run_state.h"
 
@@ -23,6 +24,7 @@ struct OutageEvidence {
     const RunTimes& times;
     const FaultTimes& faults;
     const Outages& outages;
+    const ReplacedLeaders& replaced_leaders;
 };
 
 /// One uninterrupted period of an outage. This type reuses Outage, so the period is stored in the
@@ -46,8 +48,8 @@ std::vector<OutageTime> find_outage_times(const OutageEvidence& evidence);
 /// RunImpact::cluster_outages.
 std::vector<Outage> longest_outages(const std::vector<OutageTime>& times);
 
-/// Returns the session timeout of brokers. A value that all nodes that read it have in their own
-/// settings takes precedence over the value of the cluster.
-sim::Duration enforced_session_timeout(const RunConfig& setup);
+/// Returns the session timeout of brokers that a node has: a controller, or with ZooKeeper a
+/// broker.
+sim::Duration session_timeout_at(const std::string& node, const RunConfig& setup);
 
 }  // namespace assize::checkers

@@ -165,12 +165,19 @@ void Outages::on_isr(const Events& event) {
 void Outages::on_log(const Events& event) {
     const auto* batch = event.as<model::BatchAppended>();
     const auto* moved = event.as<model::HighWatermarkMoved>();
-    if (batch && batch->origin == model::AppendedBy::kReplication) return;
     Partition* partition = find(event, batch ? batch->topic_id : moved->topic_id);
+    if (partition && batch && batch->origin == model::AppendedBy::kReplication) {
+        const Stopwatch& stall = partition->uncommitted;
+        if (stall.since && event.at - *stall.since > stall.ignores &&
+            batch->base <= partition->high_watermark)
+            partition->slow_followers[*stall.since].insert(batch->broker);
+        return;
+    }
     if (!partition || partition->last_leader != event.emitter->process) return;
     if (batch) {
         partition->uncommitted_end = batch->end;
     } else {
+        partition->high_watermark = moved->to;
         partition->uncommitted.set(false, event.at);
         if (moved->to >= partition->uncommitted_end) partition->uncommitted_end = -1;
     }
@@ -201,7 +208,8 @@ void Outages::on_controller(const Events& event) {
     }
     if (activations_.empty()) return;
     const bool sees_ensemble = run_.setup().has_zookeeper() && run_.setup().sees_nodes;
-    const bool can_decide = run_.has_quorum() && (!sees_ensemble || runs_any(ensemble_leaders_));
+    const bool can_decide = (run_.has_quorum() || run_.setup().has_dynamic_quorum) &&
+                            (!sees_ensemble || runs_any(ensemble_leaders_));
     without_controller_.set(!can_decide || !runs_any(controllers_), event.at);
 }
 
@@ -209,17 +217,14 @@ void Outages::on_group(const Events& event) {
     const auto* removed = event.as<model::GroupMemberRemoved>();
     if (const auto* changed = event.as<model::GroupStateChanged>()) {
         Group& group = groups_[std::string(changed->group)];
-        group.is_classic = changed->protocol == "classic";
         // A group that is deleted and created again restarts at generation 0, so forget the highest
         // generation of the old group.
         if (changed->from.empty() && changed->generation == 0) group.generation = 0;
         if (changed->members == 0 || changed->generation <= group.generation) return;
         group.generation = changed->generation;
         group.generations += 1;
-    } else if (const auto* added = event.as<model::GroupMemberAdded>()) {
-        groups_[std::string(added->group)].is_static = !added->instance.empty();
     } else if (const auto* loaded = event.as<model::CoordinatorLoaded>();
-               loaded && loaded->groups > 0) {
+               loaded && loaded->groups != 0) {
         coordinators_[std::string(loaded->partition)].push_back(
             {event.at, event.id, std::string(run_.trace().name(event.emitter->process))});
     } else if (removed && removed->reason == model::MemberRemoval::kSessionExpired) {

@@ -44,8 +44,8 @@ public:
                 model::BecameFollower, model::ReplicaStopped, model::PartitionChanged,
                 model::BrokerFencingChanged, model::TopicDeleted, model::BatchAppended,
                 model::HighWatermarkMoved, model::ControllerActivated, model::ControllerResigned,
-                model::ZabStateChanged, model::GroupStateChanged, model::GroupMemberAdded,
-                model::GroupMemberRemoved, model::CoordinatorLoaded>;
+                model::ZabStateChanged, model::GroupStateChanged, model::GroupMemberRemoved,
+                model::CoordinatorLoaded>;
     using Brokers = std::vector<std::int32_t>;
 
     /// Records the periods in which a condition was true.
@@ -85,6 +85,9 @@ public:
         /// leader and enough in-sync replicas. Short periods are ignored, because a follower may
         /// back off for a second after a leader change.
         Stopwatch uncommitted = {.ignores = sim::Duration::milliseconds(1500)};
+        std::int64_t high_watermark = 0;
+        /// The followers that copied the first uncommitted record late, by the start of the stall.
+        std::map<sim::Instant, std::set<std::int32_t>> slow_followers = {};
         std::int64_t elections = 0;
         std::int64_t unclean_elections = 0;
 
@@ -92,8 +95,6 @@ public:
     };
     /// A consumer group, as reported by its coordinators.
     struct Group {
-        bool is_classic = true;
-        bool is_static = false;
         std::int32_t generation = 0;   // The highest generation that had members.
         std::int64_t generations = 0;  // The number of generations that had members.
         /// The times at which the session of a member expired.
@@ -141,6 +142,8 @@ public:
     std::vector<TimeSpan> without_controller() const {
         return without_controller_.times(run_.now());
     }
+    /// Returns the processes that became the active controller, by time.
+    const std::map<sim::Instant, std::string>& activations() const { return activations_; }
     /// Returns the last process that became the active controller up to the time `at`.
     /// Requires: A controller had become active by that time.
     const std::string& controller_at(sim::Instant at) const {

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <bit>
 
+#include "checkers/core/field.h"
 #include "checkers/explain/impact/fault_times.h"
 
 namespace assize::checkers {
@@ -12,6 +13,7 @@ namespace assize::checkers {
 void RunTimes::on_event(const Events& event) {
     times_.grow_to(event.id.value(), times_.empty() ? sim::Instant::never() : times_.back());
     times_.grow_to(event.any().last_id().value() + 1, event.at);
+    note_calls(event);
     if (!event.emitter) return;
     note_producer_id(event);
     if (const auto* send = event.as<model::SendInvoked>(); send && send->buffered_ms > 0)
@@ -35,6 +37,37 @@ void RunTimes::on_event(const Events& event) {
                                      : fmt::format("{} was down ({})", name, state.why_down()),
                         !state.paused && state.deaths.back().how == sim::Death::kReturned,
                         name});
+}
+
+void RunTimes::note_calls(const Events& event) {
+    const auto own = [&]() -> Consumer& {
+        return consumers_[std::string(event.emitter ? run_.trace().name(event.emitter->process)
+                                                    : "")];
+    };
+    const auto end = [&](std::vector<Call>& calls) {
+        if (calls.empty()) return;
+        calls.back().span.to = std::min(calls.back().span.to, event.at);
+        if (calls.back().span.length() <= sim::Duration::seconds(1)) calls.pop_back();
+    };
+    const auto begin = [&](std::vector<Call>& calls) {
+        end(calls);
+        calls.push_back({{event.at, sim::Instant::never()}, event.id});
+    };
+    if (const auto* commit = event.as<model::OffsetCommitBegan>()) {
+        if (commit->trigger == model::CommitTrigger::kSync) begin(own().commits);
+    } else if (event.as<model::OffsetCommitEnded>()) {
+        end(own().commits);
+    } else if (event.as<sim::ProcessDied>()) {
+        end(own().commits);
+        end(own().shutdowns);
+    } else if (const auto* rebalance = event.as<model::ConsumerRebalanceBegan>()) {
+        if (rebalance->reason == model::kNewPartitionsReason) own().discoveries.push_back(event.id);
+    } else if (const auto* fault = event.as<model::FaultBegan>();
+               fault && fault->form == model::FaultForm::kShutDown) {
+        for (const std::string& name : names_in(fault->targets)) {
+            if (run_.processes().find(name).alive) begin(consumers_[name].shutdowns);
+        }
+    }
 }
 
 void RunTimes::note_producer_id(const Events& event) {
@@ -82,24 +115,13 @@ void RunTimes::on_failure(const Events& event) {
     } else if (!process.rejections.empty() &&
                event.at - process.rejections.back().span.to <= kBetweenRejectionsMost) {
         process.rejections.back().span.to = event.at + kBackoffAfterRejection;
-    } else if (const std::string why = why_rejected(name, event); !why.empty()) {
+    } else if (const AccessRefusal* why = run_.access_refusals().last_of(name, run_.processes())) {
         process.rejections.push_back({{event.at, event.at + kBackoffAfterRejection},
-                                      name + " had no access: " + why,
-                                      false});
+                                      name + " had no access: " + why->reason,
+                                      false,
+                                      name,
+                                      why->resource});
     }
-}
-
-std::string RunTimes::why_rejected(const std::string& client, const Events& event) const {
-    const AccessRefusals& refusals = run_.access_refusals();
-    if (event.as<model::ClientRefused>()) {
-        const auto why = refusals.why_refused(client, run_.processes());
-        return why ? why->substr(why->find(": ") + 2) : "";
-    }
-    // The client itself has rejected the certificate of a broker.
-    const auto own = std::find_if(
-        refusals.all().rbegin(), refusals.all().rend(),
-        [&](const AccessRefusal& each) { return each.reason.starts_with(client + " "); });
-    return own == refusals.all().rend() ? "" : own->reason;
 }
 
 sim::Instant RunTimes::of(sim::EventId event) const {
@@ -163,10 +185,8 @@ const RunTimes::Absence* RunTimes::rejection_of(std::string_view client, std::st
     const auto found = processes_.find(client);
     if (found == processes_.end()) return nullptr;
     for (const Absence& each : found->second.rejections) {
-        const auto has = [&](const std::string& words) {
-            return each.text.find(words) != each.text.npos;
-        };
-        if (has(" Topic:") && !has(fmt::format(" Topic:{},", topic))) continue;
+        if (each.resource.starts_with("Topic:") && each.resource != fmt::format("Topic:{}", topic))
+            continue;
         if (overlap(each.span, span) * 2 >= span.length()) return &each;
     }
     return nullptr;

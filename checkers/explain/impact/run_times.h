@@ -13,6 +13,7 @@
 #include "checkers/properties/run_state.h"
 #include "checkers/state/packed_vector.h"
 #include "model/facts.h"
+#include "sim/sentence.h"
 #include "sim/trace.h"
 
 namespace assize::checkers {
@@ -30,14 +31,16 @@ public:
                 model::PartitionRevoked, model::TransactionEndBegan, model::TransactionEnded,
                 model::ClientRefused, model::LoginFailed, model::ClientWaited,
                 model::BrokerRegistrationFailed, model::ProducerBatchRetried, model::ProducerFailed,
-                model::ProducerIdObtained, model::TransactionStateChanged>>;
+                model::ProducerIdObtained, model::TransactionStateChanged, model::OffsetCommitBegan,
+                model::OffsetCommitEnded, model::ConsumerRebalanceBegan, model::FaultBegan>>;
 
     struct Absence {
         /// If the process is still absent, the span ends at the special value never().
         TimeSpan span;
-        std::string text;  // "broker-1 was down (crashed)"
-        bool is_in_order;  // True if the process exited normally.
+        sim::Sentence text;  // "broker-1 was down (crashed)"
+        bool is_in_order;    // True if the process exited normally.
         std::string process = {};
+        std::string resource = {};  // For a rejection, see AccessRefusal::resource.
     };
 
     /// A wait for a server that a simulated client has recorded (see model::ClientWaited).
@@ -49,6 +52,17 @@ public:
         sim::EventId event;
     };
 
+    /// A long call, during which a consumer's application could not poll.
+    struct Call {
+        TimeSpan span;  // It ends at Instant::never() if the call has not returned.
+        sim::EventId began;
+    };
+    struct Consumer {
+        std::vector<Call> commits = {};  // Only the calls of commitSync().
+        std::vector<Call> shutdowns = {};
+        /// The rebalances that the consumer started because it had found further partitions.
+        std::vector<sim::EventId> discoveries = {};
+    };
     /// Consecutive attempts of a producer that failed with the same error.
     struct Retries {
         std::string error;
@@ -104,6 +118,9 @@ public:
     const std::vector<TimeSpan>& without_id(const std::string& producer) const;
     /// Returns the last fatal error of each producer that had one.
     const std::map<std::string, FatalError>& fatal_errors() const { return fatal_errors_; }
+    const Consumer& consumer(const std::string& name) const {
+        return sim::value_or_empty(consumers_, name);
+    }
 
 private:
     struct Process {
@@ -115,8 +132,8 @@ private:
     };
 
     void note_producer_id(const Events& event);
+    void note_calls(const Events& event);
     void on_failure(const Events& event);
-    std::string why_rejected(const std::string& client, const Events& event) const;
 
     const RunState& run_;
     /// The time of each event, indexed by event id. If an event's type is not in `Events`, its
@@ -126,6 +143,7 @@ private:
     std::map<std::string, Process, std::less<>> processes_;
     std::map<std::pair<std::string, std::string>, std::vector<Retries>>
         retries_;  // By producer and partition.
+    std::map<std::string, Consumer> consumers_;
     std::map<std::string, FatalError> fatal_errors_;
     std::map<std::string, std::vector<sim::EventId>> transaction_timeouts_;
     std::map<sim::HostId, std::string> hosts_;

@@ -90,7 +90,9 @@ void ErrorsExplained::on_event(const Events& event) {
 void ErrorsExplained::on_transaction(const model::TransactionStateChanged& fact,
                                      const Events& event) {
     TransactionalId& id = ids_[std::string(fact.transactional_id)];
-    if (fact.reason.starts_with("its producer started")) id.starts.push_back(event.id);
+    if (fact.reason == model::kProducerStartedReason ||
+        fact.reason == model::kProducerRestartedReason)
+        id.starts.push_back(event.id);
     if (fact.reason == model::kTransactionTimeoutReason) {
         // The coordinator's decision counts only if the timeout was due. The coordinator measures
         // the time with its wall clock, which may differ from the clock of its predecessor.

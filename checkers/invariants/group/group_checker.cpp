@@ -37,8 +37,7 @@ void RecreatedTopics::on(const TopicCreated& fact) {
 
 std::set<std::string> RecreatedTopics::on(const GroupStateChanged& fact) {
     std::set<std::string>& topics = unnoticed_[std::string(fact.group)];
-    if (fact.reason != "subscriptions or topics changed" && fact.to != "CompletingRebalance")
-        return {};
+    if (fact.reason != model::kSubscriptionReason && fact.to != "CompletingRebalance") return {};
     return std::exchange(topics, {});
 }
 

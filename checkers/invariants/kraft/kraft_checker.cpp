@@ -566,7 +566,7 @@ void KraftChecker::on(const KraftLeadershipClaimed& fact) {
 }
 
 void KraftChecker::on(const KraftFailed& fact) {
-    if (fact.why == KraftFailed::kTruncatesCommitted) {
+    if (fact.truncates_committed) {
         violate(Invariant::kQuorumKeepsCommitted, fact.node, fact.why);
     }
 }

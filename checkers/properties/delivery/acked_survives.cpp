@@ -12,6 +12,7 @@
 #include "checkers/properties/ledger_property.h"
 #include "checkers/properties/loss_witness.h"
 #include "checkers/properties/unchecked_records.h"
+#include "model/facts.h"
 
 namespace assize::checkers {
 
@@ -122,7 +123,7 @@ void AckedSurvives::on_read(const Events& event) {
     if (!event.emitter) return;
     const std::string_view name = trace_.name(event.emitter->process);
     if (const auto* delivered = event.as<model::RecordDelivered>()) {
-        if (!name.starts_with("reader-")) return;
+        if (model::role_of_process(name) != model::ProcessRole::kFinalReader) return;
         const std::uint32_t partition = number_of(delivered->partition);
         Read read{value_of(delivered->value)};
         if (delivered->key) read.key = texts_.of(*delivered->key);

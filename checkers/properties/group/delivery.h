@@ -86,6 +86,9 @@ std::vector<GroupCause> causes_of(const std::vector<const Incident*>& incidents,
                                   const state::Ledger& ledger, const PromiseOfIncident& promise_of);
 
 Violation violation_of(const Incident& incident, const RunState& run);
+/// Returns true if the group has never had the partition, and may find it with its next refresh of
+/// the metadata. A run does not wait for a refresh that is more than ten minutes away.
+bool may_still_be_discovered(const GroupDelivery::Part& part, const RunState& run);
 /// Returns an entry of Findings::stalls for the records that the group has not processed yet.
 Violation stall_of(const GroupDelivery::Part& part, const RunState& run);
 

@@ -86,6 +86,10 @@ Violation violation_of(const Incident& incident, const RunState& run) {
     scope.group = ledger.group_name(incident.group);
     const bool is_repeated = incident.anomaly == GroupAnomaly::kRepeated;
     std::string own_cause = is_repeated ? fate_of_commit(incident, scope.group, run) : "";
+    if (!is_repeated &&
+        (incident.kind == CauseKind::kNoOffset || incident.kind == CauseKind::kOutOfRange))
+        own_cause = "group " + scope.group +
+                    " had no valid offset, so auto.offset.reset chose its position";
     if (incident.kind == CauseKind::kNotProcessed)
         own_cause = "the application moved past a record that it had not processed";
     return {.anomaly = is_repeated ? Anomaly::kRepeatedProcessing : Anomaly::kSkippedProcessing,
@@ -96,11 +100,31 @@ Violation violation_of(const Incident& incident, const RunState& run) {
             .own_cause = std::move(own_cause)};
 }
 
+bool may_still_be_discovered(const GroupDelivery::Part& part, const RunState& run) {
+    const auto refreshes_later = [&](const ConsumerSetup& each) {
+        return each.membership && each.membership->group == part.group &&
+               each.membership->is_classic &&
+               each.membership->metadata_max_age >
+                   std::max(run.now() - run.healing().began_at, sim::Duration::seconds(600));
+    };
+    if (!run.healing().began || std::ranges::none_of(run.setup().consumers, refreshes_later))
+        return false;
+    std::set<std::uint32_t> assigned;
+    for (const state::ReadSpan& each : run.ledger().read_spans().all()) {
+        if (each.is_of_group() && run.ledger().group_name(each.group) == part.group)
+            assigned.insert(each.partition);
+    }
+    return !assigned.empty() && !assigned.contains(part.number);
+}
+
 Violation stall_of(const GroupDelivery::Part& part, const RunState& run) {
-    const auto describe = [&part](PropertyVerdict& verdict) {
+    const auto describe = [&part, &run](PropertyVerdict& verdict) {
         verdict.summary =
             fmt::format("{} {} had not reached the end of {} when the run ended",
                         part.pipeline ? "pipeline" : "group", part.group, part.partition);
+        if (may_still_be_discovered(part, run))
+            verdict.summary +=
+                ", but its metadata.max.age.ms had not passed yet. Raise phases.within";
         verdict.expected =
             part.pipeline ? "a committed result of each input" : "all that the final read found";
         verdict.observed = fmt::format("{} {} were still to be processed", verdict.cases,
@@ -131,7 +155,7 @@ void check_groups(Findings& findings, GroupAnomaly anomaly, const GroupDelivery&
         for (const Incident& each : repeated ? part.repeats.incidents : part.skips.incidents) {
             findings.violations.push_back(violation_of(each, run));
         }
-        if (!repeated && part.is_stalled() && run.has_running_member(part.group)) {
+        if (!repeated && part.is_stalled() && run.tries_to_read(part.group)) {
             findings.stalls.push_back(stall_of(part, run));
         }
     }

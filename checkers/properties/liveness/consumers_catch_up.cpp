@@ -6,13 +6,14 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/core/witness.h"
+#include "model/facts.h"
 
 namespace assize::checkers {
 
 namespace {
 
 bool is_reader(std::string_view process) {
-    return process.starts_with("reader-");
+    return model::role_of_process(process) == model::ProcessRole::kFinalReader;
 }
 
 bool is_member(std::string_view consumer, const RunState& run) {
@@ -242,11 +243,14 @@ void ConsumersCatchUp::add_consumers(Findings& findings, const RunState& run) co
 
 void ConsumersCatchUp::add_groups(Findings& findings, const RunState& run) const {
     for (const GroupDelivery::Part& part : groups_.parts(run)) {
-        if (!run.has_running_member(part.group)) continue;
+        if (!run.tries_to_read(part.group)) continue;
         findings.exposure["positions"] += 1;
         if (!part.is_stalled()) continue;
-        Violation& stall = findings.violations.emplace_back(stall_of(part, run));
+        const bool is_open = may_still_be_discovered(part, run);
+        Violation& stall =
+            (is_open ? findings.doubts : findings.violations).emplace_back(stall_of(part, run));
         stall.cases = 1;
+        if (is_open) continue;
         stall.describe = [this, &part, &run](PropertyVerdict& verdict) {
             explain(part, run, verdict);
         };

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 #include "sim/unicode.h"
@@ -44,10 +45,12 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
     using enum model::LoginFailure;
     const std::string user = fact.name.empty() ? "a client" : fmt::format("User:{}", fact.name);
     const auto login = [&](std::string_view why, std::string remedy) {
-        return AccessRefusal{.principal = fact.name.empty() ? "" : user,
-                             .operation = "login",
-                             .reason = fmt::format("{} could not log in, because {}", user, why),
-                             .remedy = std::move(remedy)};
+        return AccessRefusal{
+            .principal = fact.name.empty() ? "" : user,
+            .operation = "login",
+            .reason = fmt::format("{} could not log in, because {}", user, why),
+            .remedy = std::move(remedy),
+            .has_command = fact.reason == kWrongPassword && fact.detail != "PLAIN"};
     };
     const auto handshake = [&](std::string_view why, std::string remedy) {
         return AccessRefusal{
@@ -77,13 +80,11 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
         case kWrongProtocol:
             return login("it does not use the protocol of the listener" + detail,
                          "set security.protocol of the client to that of the listener");
-        case kUnsupportedMechanism: {
-            const std::string_view asked = fact.detail.substr(0, fact.detail.find("; enabled: "));
-            return login(fmt::format("its mechanism ({}) is not enabled", asked),
-                         fmt::format("choose a sasl.mechanism from sasl.enabled.mechanisms of the "
-                                     "listener{}",
-                                     fact.detail.substr(asked.size())));
-        }
+        case kUnsupportedMechanism:
+            return login(
+                fmt::format("its mechanism{} is not enabled", detail),
+                "choose a sasl.mechanism from sasl.enabled.mechanisms of the listener; enabled: " +
+                    fact.enabled_mechanisms);
         case kWrongPassword:
             return login("the password is wrong or the user is unknown" + detail,
                          fact.detail == "PLAIN" ? "correct the client's password, or user_NAME in "
@@ -105,10 +106,9 @@ AccessRefusal explain_login(const model::LoginFailed& fact, std::string_view by)
 /// Explains a failed TLS handshake of a real client, as reported by the gateway of `assize serve`.
 /// Either the client or the broker can have rejected the certificate. The event does not name them,
 /// so the text says only "a client" and "a broker".
-AccessRefusal explain_real_tls(model::LoginFailed fact) {
-    const bool is_of_client = std::exchange(fact.detail, {}).ends_with("of the client");
+AccessRefusal explain_real_tls(const model::LoginFailed& fact) {
     AccessRefusal refusal = explain_login(fact, "a broker");
-    if (is_of_client) {
+    if (fact.ended_by == model::RealTlsSide::kClient) {
         refusal.reason = "a client rejected the certificate of a broker";
         refusal.remedy =
             "give the client $ASSIZE_CLIENT_CONFIG/ca.pem as ssl.ca.location or "
@@ -149,7 +149,7 @@ void AccessRefusals::on_event(const Events& event) {
         if (decided->allowed || decided->question == model::AccessQuestion::kOptional) return;
         add(explain(*decided, event), decided->peer, event);
     } else if (const auto* failed = event.as<model::LoginFailed>()) {
-        add(failed->detail.starts_with("real TLS")
+        add(failed->ended_by != model::RealTlsSide::kNone
                 ? explain_real_tls(*failed)
                 : explain_login(*failed, trace_.name(event.emitter->process)),
             failed->peer, event);
@@ -172,6 +172,7 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
     std::string remedy = fmt::format("{}kafka-acls --add --allow-principal {} {}", kIfIntended,
                                      shell_word(fact.principal),
                                      acl_options(needed, fact.resource_type, fact.resource));
+    bool has_command = !right.allowed;
     if (right.allowed) {
         why = "the ACLs allow it, but the node does not";
         remedy = "see the guarantee security.authorized, because no change of the ACLs helps";
@@ -186,6 +187,7 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
     } else if (log_.answer(fact, node, INT64_MAX).allowed) {
         why = fmt::format("{} did not have the ACL yet", trace_.name(event.emitter->process));
         remedy = "try again, because a new ACL reaches the brokers after its acknowledgement";
+        has_command = false;
     } else if (fact.api == "Metadata" && fact.operation == model::AclAction::kDescribe) {
         remedy += " (in place of Describe: Write for a producer, Read for a consumer)";
     } else if (fact.operation == model::AclAction::kClusterAction) {
@@ -197,18 +199,20 @@ AccessRefusal AccessRefusals::explain(const model::AccessDecided& fact, const Ev
         .resource = fmt::format("{}:{}", to_string(fact.resource_type), fact.resource),
         .reason = fmt::format("{} was denied {}, because {}", fact.principal,
                               right_text(fact.operation, fact.resource_type, fact.resource), why),
-        .remedy = std::move(remedy)};
+        .remedy = std::move(remedy),
+        .has_command = has_command};
 }
 
 void AccessRefusals::add(AccessRefusal refusal, sim::HostId peer, const Events& event) {
-    for (std::string* text :
-         {&refusal.principal, &refusal.resource, &refusal.reason, &refusal.remedy}) {
+    for (std::string* text : std::array<std::string*, 4>{&refusal.principal, &refusal.resource,
+                                                         &refusal.reason, &refusal.remedy}) {
         *text = printable(*text);
     }
     count_ += 1;
-    by_host_.insert_or_assign(peer, refusal.reason);
+    by_host_.insert_or_assign(peer, refusal);
     refusal.first = event.id;
-    if (auto* known = sim::find_by(all_, refusal.reason, &AccessRefusal::reason)) {
+    const auto is_same = [&](const auto& each) { return repeats(each.reason, refusal.reason); };
+    if (auto* known = sim::find_where(all_, is_same)) {
         known->times += 1;
     } else if (all_.size() < kReasonsKept) {
         all_.push_back(std::move(refusal));
@@ -219,9 +223,14 @@ std::optional<std::string> AccessRefusals::why_refused(const std::string& proces
                                                        const ProcessHistory& processes,
                                                        sim::Instant since) const {
     const auto error = by_process_.find(process);
-    const auto* why = sim::lookup(by_host_, processes.find(process).host);
+    const AccessRefusal* why = last_of(process, processes);
     if (error == by_process_.end() || !why || error->second < since) return std::nullopt;
-    return process + " has no access: " + *why;
+    return process + " has no access: " + why->reason;
+}
+
+const AccessRefusal* AccessRefusals::last_of(const std::string& process,
+                                             const ProcessHistory& processes) const {
+    return sim::lookup(by_host_, processes.find(process).host);
 }
 
 }  // namespace assize::checkers

@@ -38,6 +38,8 @@ public:
     std::optional<std::string> why_refused(const std::string& process,
                                            const ProcessHistory& processes,
                                            sim::Instant since = sim::Instant::origin()) const;
+    /// Returns the last rejection of a client on the host of the process, or null.
+    const AccessRefusal* last_of(const std::string& process, const ProcessHistory& processes) const;
 
 private:
     AccessRefusal explain(const model::AccessDecided& fact, const Events& event) const;
@@ -48,7 +50,7 @@ private:
     std::vector<AccessRefusal> all_;
     std::int64_t count_ = 0;
     /// For each host, the reason why its access was most recently rejected.
-    std::map<sim::HostId, std::string, std::less<>> by_host_;
+    std::map<sim::HostId, AccessRefusal, std::less<>> by_host_;
     /// The time of each process's most recent error.
     std::map<std::string, sim::Instant> by_process_;
 };

@@ -12,7 +12,7 @@ void AclsSurvive::on_event(const Events& event) {
         acknowledged_.push_back({told->kind == "acl", std::string(told->name),
                                  std::string(told->resource), told->removed, event.id});
     } else if (const auto* refused = event.as<model::MetadataRefused>()) {
-        if (refused->why.find("ACL") == std::string::npos) return;
+        if (!refused->is_about_acl) return;
         report(event, "stopped at a committed record: " + refused->why, "a node that applies it",
                {{log_.last_change(INT64_MAX).decided_at, "the last change"}});
     } else if (const auto* loaded = event.as<model::SecurityLoaded>()) {

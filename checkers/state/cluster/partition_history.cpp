@@ -19,6 +19,14 @@ const PartitionEvents::Append* PartitionEvents::append_of(
     return nullptr;
 }
 
+const Leadership* PartitionEvents::leadership_of(std::int32_t broker, sim::EventId at) const {
+    const Leadership* last = nullptr;
+    for (const Leadership& each : leaderships) {
+        if (each.event < at && each.leader.value() == broker) last = &each;
+    }
+    return last;
+}
+
 // --- Topics with the same name -------------------------------------------------------------
 
 PartitionHistory::Named& PartitionHistory::named(const std::string& label) {
@@ -70,6 +78,17 @@ PartitionEvents* PartitionHistory::events_for(const sim::Event& event, std::stri
 // --- Events --------------------------------------------------------------------------------
 
 void PartitionHistory::on_event(const Events& event) {
+    add_to_lists(event);
+    const auto* leader = event.as<model::BecameLeader>();
+    PartitionShadow* partition = leader ? find(event, leader->topic_id) : nullptr;
+    if (!partition) return;
+    partition->leaderships.push_back(
+        {leader->broker, leader->leader_epoch, leader->start_offset, event.id});
+    if (!partition->latest || leader->leader_epoch >= partition->latest->epoch)
+        partition->latest = partition->leaderships.back();
+}
+
+void PartitionHistory::add_to_lists(const Events& event) {
     using enum PartitionEvents::HowDropped;
     // Records that a log was shortened from the end offset `from` to `to`. If `from` is
     // std::nullopt, we use the last known log end offset.
@@ -87,7 +106,9 @@ void PartitionHistory::on_event(const Events& event) {
     if (const auto* appended = event.as<model::BatchAppended>()) {
         on(*appended, event);
     } else if (const auto* leader = event.as<model::BecameLeader>()) {
-        on(*leader, event);
+        if (PartitionEvents* events = events_for(event, leader->topic_id))
+            events->leaderships.push_back(
+                {leader->broker, leader->leader_epoch, leader->start_offset, event.id});
     } else if (const auto* cut = event.as<model::LogTruncated>()) {
         drop(*cut, kTruncated, cut->from, cut->to, cut->to);
     } else if (const auto* restarted = event.as<model::LogRestarted>()) {
@@ -115,17 +136,6 @@ void PartitionHistory::on(const model::BatchAppended& fact, const sim::Event& ev
                                .event = event.id});
 }
 
-void PartitionHistory::on(const model::BecameLeader& fact, const sim::Event& event) {
-    PartitionShadow* partition = find(event, fact.topic_id);
-    if (!partition) return;
-    const Leadership began{fact.broker, fact.leader_epoch, fact.start_offset, event.id};
-    partition->leaderships.push_back(began);
-    if (PartitionEvents* events = events_for(event, fact.topic_id))
-        events->leaderships.push_back(began);
-    if (!partition->latest || fact.leader_epoch >= partition->latest->epoch)
-        partition->latest = began;
-}
-
 void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId event) {
     PartitionEvents& events = named(label_in(fact)).events;
     const std::vector<model::BrokerId> now(fact.isr.begin(), fact.isr.end());
@@ -133,14 +143,13 @@ void PartitionHistory::on(const model::PartitionChanged& fact, sim::EventId even
     if (!events.isr_changes.empty()) before = events.isr_changes.back().now;
     if (before != now)
         events.isr_changes.push_back({std::move(before), now, fact.leader_elected, event});
-    if (fact.leader_elected && fact.leader)
-        events.elections.push_back({model::BrokerId(*fact.leader), event});
     const model::LeaderEpoch epoch(fact.leader_epoch);
     if (fact.leader && (events.named_epochs.empty() || events.named_epochs.back().epoch != epoch))
-        events.named_epochs.push_back({epoch, event});
+        events.named_epochs.push_back({epoch, event, fact.unclean});
 }
 
 void PartitionHistory::on(const model::TopicDeleted& fact, sim::EventId event) {
+    all_deletions_[fact.topic].push_back(event);
     deletions_by_id_.emplace(fact.topic_id, event);
     deletions_by_name_.insert_or_assign(fact.topic, event);
     for (auto& [label, each] : by_label_) {
@@ -187,6 +196,10 @@ const PartitionEvents& PartitionHistory::events_of(std::string_view label) const
 
 std::optional<sim::EventId> PartitionHistory::deletion_of(std::string_view topic_id) const {
     return sim::optional_at(deletions_by_id_, topic_id);
+}
+
+const std::vector<sim::EventId>& PartitionHistory::deletions_named(std::string_view topic) const {
+    return sim::value_or_empty(all_deletions_, std::string(topic));
 }
 
 std::optional<sim::EventId> PartitionHistory::last_deletion_named(std::string_view topic) const {

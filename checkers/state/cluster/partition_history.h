@@ -52,23 +52,18 @@ struct PartitionEvents {
         bool elects;  // True if the change also elects a leader.
         sim::EventId event;
     };
-    /// The election of a new leader by the controller.
-    struct Election {
-        model::BrokerId leader;
-        sim::EventId event;
-    };
     /// A leader epoch for which the controller has named a leader. Clients can learn of the epoch
     /// even if that broker never takes over.
     struct NamedEpoch {
         model::LeaderEpoch epoch;
         sim::EventId event;
+        bool is_unclean = false;
     };
 
     std::vector<Append> appends = {};
     std::vector<Leadership> leaderships = {};
     std::vector<Drop> drops = {};
     std::vector<IsrChange> isr_changes = {};
-    std::vector<Election> elections = {};
     std::vector<NamedEpoch> named_epochs = {};
     std::map<model::BrokerId, model::Offset> log_ends = {};
     bool was_deleted = false;  // True if an earlier topic with the same name was deleted.
@@ -76,6 +71,8 @@ struct PartitionEvents {
     /// Returns the latest append that contains `offset`, or null. If `broker` is set, only the
     /// appends of this broker are searched.
     const Append* append_of(model::Offset offset, std::optional<model::BrokerId> broker) const;
+    /// Returns the last time before `at` that the broker became the leader, or null.
+    const Leadership* leadership_of(std::int32_t broker, sim::EventId at) const;
 };
 
 /// The history of all partitions of a run. This class determines which partition an event refers
@@ -97,6 +94,8 @@ public:
     explicit PartitionHistory(const sim::Trace& trace) : trace_(trace) {}
 
     void on_event(const Events& event);
+    /// Like on_event(), but leaves the PartitionShadow alone, which needs all events of the nodes.
+    void add_to_lists(const Events& event);
 
     // The next three functions add the partition if it is not known yet. If `topic_id` is "", they
     // use the latest topic with the partition's name.
@@ -127,6 +126,8 @@ public:
     std::optional<sim::EventId> deletion_of(std::string_view topic_id) const;
     /// Returns the last deletion of a topic with that name, if any.
     std::optional<sim::EventId> last_deletion_named(std::string_view topic) const;
+    /// Returns all deletions of topics with that name, in order.
+    const std::vector<sim::EventId>& deletions_named(std::string_view topic) const;
     /// Returns the last deletion of each topic name that was ever deleted.
     const Deletions& deleted_topics() const { return deletions_by_name_; }
 
@@ -152,7 +153,6 @@ private:
     PartitionShadow& find_in(Named& all, std::string_view topic_id);
     PartitionEvents* events_for(const sim::Event& event, std::string_view topic_id);
     void on(const model::BatchAppended& fact, const sim::Event& event);
-    void on(const model::BecameLeader& fact, const sim::Event& event);
     void on(const model::PartitionChanged& fact, sim::EventId event);
     void on(const model::TopicDeleted& fact, sim::EventId event);
 
@@ -166,6 +166,7 @@ private:
     std::vector<Named*> by_name_;
     Deletions deletions_by_id_;
     Deletions deletions_by_name_;
+    std::map<std::string, std::vector<sim::EventId>> all_deletions_;
 };
 
 /// Calls `on(fact, partition)` if the event's type is in `Facts` and the event refers to a

@@ -160,10 +160,11 @@ bool RaftMachine::become_leader(sim::Fiber& fiber) {
     return true;
 }
 
-void RaftMachine::fail(const std::string& why) {
+void RaftMachine::fail(const std::string& why, bool truncates_committed) {
     if (failed_) return;
     failed_ = true;
-    emit_fact(KraftFailed{.node = node_.self.id.value(), .why = why});
+    emit_fact(KraftFailed{
+        .node = node_.self.id.value(), .why = why, .truncates_committed = truncates_committed});
     progress_.notify_all();
 }
 

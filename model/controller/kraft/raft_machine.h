@@ -94,7 +94,7 @@ private:
     /// Stores the new state if needed, then changes to it. Returns true if successful.
     bool become(sim::Fiber& fiber, const Transition& transition, KraftReason reason);
     bool become_leader(sim::Fiber& fiber);
-    void fail(const std::string& why);
+    void fail(const std::string& why, bool truncates_committed = false);
     /// Handles the epoch, and the leader if known, of another node.
     void maybe_transition(sim::Fiber& fiber, const LeaderAndEpoch& leader);
     bool is_consistent(const LeaderAndEpoch& leader) const;

@@ -157,7 +157,8 @@ bool RaftMachine::take_records(sim::Fiber& fiber,
 bool RaftMachine::truncate(sim::Fiber& fiber, const LogPosition& diverging) {
     const Offset end = log_->truncation_point(diverging);
     if (end < std::max(high_watermark_.value_or(Offset(0)), log_->start())) {
-        fail(std::string(KraftFailed::kTruncatesCommitted));
+        fail("the leader requested the truncation of committed records",
+             /*truncates_committed=*/true);
         return false;
     }
     const auto truncated = log_->truncate_to(fiber, end);

@@ -19,7 +19,7 @@ std::string_view reason_of(const GroupChange& change, const ConsumerGroup& befor
     if (change.is_loaded) return "loaded";
     if (after.members().size() > before.members().size()) return "a member joined";
     if (after.members().size() < before.members().size()) return "a member was removed";
-    if (after.epoch() != before.epoch()) return "subscriptions or topics changed";
+    if (after.epoch() != before.epoch()) return kSubscriptionReason;
     if (after.target_epoch() != before.target_epoch()) return "there is a new target assignment";
     return "members moved towards the target assignment";
 }

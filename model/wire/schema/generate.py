@@ -31,6 +31,7 @@ def outputs(loaded: schema.Schema) -> dict[str, Callable[[], str]]:
         f"{ROOM}/api_key.cpp": lambda: tables.api_key_source(loaded),
         f"{ROOM}/error_code.h": lambda: tables.error_code_header(loaded),
         f"{ROOM}/error_code.cpp": lambda: tables.error_code_source(loaded),
+        f"{ROOM}/names.h": lambda: tables.names_header(loaded),
     }
     for stem, messages in loaded.headers().items():
         files[f"{ROOM}/messages/{stem}.h"] = lambda messages=messages: structs.header(messages)

@@ -1,4 +1,4 @@
-"""Generates api_key.h and error_code.h, and the tables for them."""
+"""Generates api_key.h, error_code.h and names.h, and the tables for them."""
 
 from cpp import BANNER
 from schema import Api, Message, Schema, Versions
@@ -104,6 +104,23 @@ std::string_view to_string(ApiKey key) {
 }  // namespace assize::model::wire
 """
 
+NAMES_HEADER = """#pragma once
+
+#include <string_view>
+
+namespace assize::model::wire {
+
+inline constexpr std::string_view kApiNames[] = {
+%(apis)s
+};
+
+inline constexpr std::string_view kErrorNames[] = {
+%(errors)s
+};
+
+}  // namespace assize::model::wire
+"""
+
 ERROR_CODE_HEADER = """#pragma once
 
 #include <cstdint>
@@ -196,6 +213,13 @@ def api_key_source(schema: Schema) -> str:
     requests = {one.key: one for one in schema.messages if one.kind == "request"}
     rows = [api_row(api, requests) for api in schema.apis]
     return BANNER + API_KEY_SOURCE % {"count": len(rows), "rows": "\n".join(rows)}
+
+
+def names_header(schema: Schema) -> str:
+    def rows(things):
+        return "\n".join(f'    "{each.name}",' for each in things)
+
+    return BANNER + NAMES_HEADER % {"apis": rows(schema.apis), "errors": rows(schema.errors)}
 
 
 def error_code_header(schema: Schema) -> str:

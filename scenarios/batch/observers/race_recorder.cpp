@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "model/facts.h"
+#include "model/facts/names.h"
 #include "sim/facts.h"
 
 namespace assize::scenarios {
@@ -100,8 +101,7 @@ void RaceRecorder::open(OpenStep candidate, const fault::Message* message,
 }
 
 bool RaceRecorder::has_role(const std::string& process, Role role, Log log) const {
-    const bool is_node = process.starts_with("broker-") || process.starts_with("controller-") ||
-                         process.starts_with("zookeeper-");
+    const bool is_node = model::is_node(model::role_of_process(process));
     if (role == Role::kProducer || role == Role::kConsumer) return !is_node;
     if (role != Role::kLeader && role != Role::kFollower) return is_node;
     for (const auto& [name, state] : partitions_) {

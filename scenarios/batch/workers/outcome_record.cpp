@@ -12,6 +12,7 @@ static void members(reports::JsonMembers& json, Outcome& outcome) {
     json.required("ending", ending);
     outcome.ending = static_cast<Outcome::Ending>(ending);
     json.required("why", outcome.why);
+    json.required("undecided", outcome.undecided);
     json.required("trace_hash", outcome.trace_hash);
     json.required("failures", outcome.failures);
     json.required("doubts", outcome.doubts);

@@ -46,7 +46,7 @@ std::string_view sign_of_error(std::string_view line) {
 
 }  // namespace
 
-std::vector<NodeErrorLogged> LogTail::read() {
+std::vector<NodeErrorLogged> LogTail::read(const std::function<void(std::string_view)>& on_line) {
     std::vector<NodeErrorLogged> errors;
     std::error_code failure;
     if (std::filesystem::file_size(file_, failure) <= position_ || failure) return errors;
@@ -56,6 +56,7 @@ std::vector<NodeErrorLogged> LogTail::read() {
     bool may_be_exception = false;
     for (std::string line; std::getline(log, line) && !log.eof();) {
         position_ += line.size() + 1;
+        if (on_line) on_line(line);
         const std::string_view sign = sign_of_error(line);
         const bool has_time = is_of_logger(line);
         if (std::exchange(may_be_exception, false) && !has_time && sign.empty())

@@ -2,6 +2,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <string>
 #include <string_view>
@@ -21,8 +22,9 @@ public:
     explicit LogTail(std::filesystem::path file) : file_(std::move(file)) {}
 
     /// Returns the errors in the complete lines that were added since the last call. Their texts
-    /// contain neither the time of the line nor the folder of the log.
-    std::vector<NodeErrorLogged> read();
+    /// contain neither the time of the line nor the folder of the log. Calls `on_line` for each
+    /// line.
+    std::vector<NodeErrorLogged> read(const std::function<void(std::string_view)>& on_line = {});
     /// Forgets what the previous JVM has logged. Call read() first.
     void begin_jvm() { counts_.clear(); }
     /// Returns true if the current JVM has taken a log directory offline.

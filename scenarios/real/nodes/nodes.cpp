@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "model/facts.h"
 #include "scenarios/os/input_file.h"
 #include "scenarios/os/output_file.h"
 #include "scenarios/plan/kafka_release.h"
@@ -37,7 +38,7 @@ void await_jvm(NodeProcess& jvm, const std::function<bool()>& is_done) {
 
 supervisor::Sandbox as_node(supervisor::Sandbox jvm, const std::filesystem::path& folder,
                             const std::string& name) {
-    const char* main_class = name.starts_with("zookeeper")
+    const char* main_class = model::role_of_process(name) == model::ProcessRole::kZooKeeper
                                  ? "org.apache.zookeeper.server.quorum.QuorumPeerMain"
                                  : "kafka.Kafka";
     jvm.output = folder / (name + ".log");

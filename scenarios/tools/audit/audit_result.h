@@ -11,6 +11,7 @@
 
 #include "scenarios/run/exit_code.h"
 #include "scenarios/tools/audit/deployment.h"
+#include "sim/sentence.h"
 #include "sim/time.h"
 
 namespace assize::scenarios::audit {
@@ -126,7 +127,7 @@ struct Row {
     std::string not_applicable = {};
     ByHarm<Cell> cells = {};
     /// Sentences that describe the injected faults and their durations.
-    std::string description = {};
+    sim::Sentence description = {};
     Frequency frequency = Frequency::kCommon;
     /// The number of runs in which some acknowledged records could not be checked. This includes
     /// runs without a verdict.
@@ -134,6 +135,7 @@ struct Row {
     /// The reason why one of the unchecked runs could not be checked.
     std::string why_unchecked = {};
     std::optional<Harm> intended = std::nullopt;  // This impact is not counted.
+    bool has_assumption = false;  // True if `description` is also listed as an assumption.
 };
 
 /// Returns a sort key that is smaller for a more urgent cell. Risks come first, and among them the

@@ -105,8 +105,9 @@ void Findings::add_example(const std::string& key, std::uint64_t seed) {
 }
 
 void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
-    const std::string key = fmt::format("{}: {}", to_string(outcome.ending),
-                                        outcome.why.substr(0, outcome.why.find(": ")));
+    const std::string key =
+        fmt::format("{}: {}", to_string(outcome.ending),
+                    outcome.undecided.empty() ? outcome.why : outcome.undecided);
     add_example(key, seed);
     OpenRuns& open = result_.open[key];
     if (++open.runs == 1) {

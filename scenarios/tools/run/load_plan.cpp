@@ -72,11 +72,11 @@ std::optional<std::string> apply_setting(std::string_view setting, SwarmSettings
     return std::nullopt;
 }
 
-/// Draws a plan, and then applies the settings for its tables, such as those of its advice.
+/// Draws a plan, and then applies the settings that change its tables, as its advice does.
 sim::Result<Plan, LoadError> draw_and_change(PlanChoice choice) {
-    constexpr std::string_view kTables[] = {"producer.",     "consumer.",       "pipeline.",
-                                            "topic.",        "cluster.config.", "cluster.features.",
-                                            "cluster.nodes."};
+    constexpr std::string_view kTables[] = {
+        "producer.",         "consumer.",      "pipeline.", "topic.",         "cluster.config.",
+        "cluster.features.", "cluster.nodes.", "fault.",    "security.quota."};
     std::vector<std::string> changes;
     for (const std::string& each : std::exchange(choice.settings, {})) {
         const auto is_its = [&](std::string_view table) { return each.starts_with(table); };

@@ -224,7 +224,8 @@ Document::Cell swept_result_cell(const SweepRun& run) {
 std::string swept_reason(const SweepRun& run) {
     if (!run.outcome) return "";
     const std::vector<Failure>& failures = run.outcome->failures;
-    return failures.empty() ? run.outcome->why : failures[0].property + ": " + failures[0].summary;
+    if (failures.empty()) return run.outcome->why;
+    return failures[0].property + ": " + failures[0].summary;
 }
 
 /// Shortens a key for a column heading, for example "producer.0.config.acks" to "acks". Returns the

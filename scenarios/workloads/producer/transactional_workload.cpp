@@ -61,7 +61,9 @@ Ending TransactionalWorkload::run_transaction(sim::Fiber& fiber, TransactionalWr
     for (std::int32_t i = 0; i < plan_.transactions->records && wait_for_next(fiber); ++i) {
         if (!send_next(fiber, writer)) return writer.abort(fiber);
     }
-    return aborts_.next() ? writer.abort(fiber) : writer.commit(fiber);
+    if (!aborts_.next()) return writer.commit(fiber);
+    if (plan_.transactions->flush_before_abort) writer.producer().flush(fiber);
+    return writer.abort(fiber);
 }
 
 /// Returns false if the producer rejects the record. Then the transaction can only be aborted.

@@ -13,6 +13,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/app/app_script.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers::app {
 namespace {

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/checkers/judged_history.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers::app {
 namespace {

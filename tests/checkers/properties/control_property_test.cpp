@@ -251,7 +251,7 @@ TEST(OneLeaderPerEpoch, is_promised_to_quorum_and_partitions_though_a_voter_lost
     const auto verdict = quorum.trial.about(Property::kOneLeaderPerEpoch);
     EXPECT_EQ(verdict.promise, Promise::kPromised);
     EXPECT_EQ(verdict.cases, 2);
-    EXPECT_NE(verdict.summary.find("violates the invariant one_quorum_leader"), std::string::npos)
+    EXPECT_THAT(verdict.summary, ::testing::HasSubstr("violates the invariant one_quorum_leader"))
         << verdict.summary;
 }
 

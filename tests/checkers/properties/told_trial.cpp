@@ -295,9 +295,11 @@ void ToldTrial::phase(Phase phase) {
 void ToldTrial::healed(bool whole, std::string lacks) {
     HealingEnded ended{.whole = whole, .lacks = std::move(lacks)};
     for (const std::int32_t broker : {1, 2, 3}) {
-        if (ended.lacks.starts_with(broker_name(broker))) ended.brokers = broker_name(broker);
+        if (std::string_view(ended.lacks).starts_with(broker_name(broker)))
+            ended.brokers = broker_name(broker);
     }
-    if (ended.lacks.find(partition_) != std::string::npos) ended.partitions = partition_;
+    if (std::string_view(ended.lacks).find(partition_) != std::string::npos)
+        ended.partitions = partition_;
     world(ended);
 }
 void ToldTrial::awaited(bool caught_up) {

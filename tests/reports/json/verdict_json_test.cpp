@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "tests/model/text_equality.h"
 #include "tests/reports/sample_group.h"
 #include "tests/reports/sample_run.h"
 #include "tests/reports/sample_transaction.h"

@@ -16,6 +16,7 @@
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/messages.h"
 #include "sim/trace_file.h"
+#include "tests/model/text_equality.h"
 #include "tests/reports/sample_events.h"
 #include "tests/reports/sample_run.h"
 #include "tests/reports/teller.h"

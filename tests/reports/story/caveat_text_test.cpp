@@ -22,7 +22,7 @@ using checkers::CaveatKind;
 using checkers::Evidence;
 
 constexpr CaveatInfo sample_caveat(std::string_view id, CaveatKind kind, Evidence evidence) {
-    return {id, kind, evidence, "A replica is elected too early", "KIP-966", "4.4.0", "wait",
+    return {id, kind, evidence, "A replica is elected too early", "KIP-966", "4.4.0", {}, "wait",
             {}, "",   "x"};
 }
 constexpr CaveatInfo kSampleBug =

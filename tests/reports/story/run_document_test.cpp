@@ -145,14 +145,17 @@ TEST(RunDocument, a_standstill_outranks_a_duplicate_but_not_a_loss) {
 }
 
 TEST(RunDocument, the_headline_uses_the_standard_name_of_the_anomaly) {
-    const auto label = [](Impact impact, const char* property, const char* what = "records") {
+    using checkers::ImpactUnit;
+    const auto label = [](Impact impact, const char* property,
+                          ImpactUnit unit = ImpactUnit::kOther) {
         RunSummary run = quiet_run();
-        run.verdict.run_impact.impacts = {{impact, 1, 2, what, property, "the reason"}};
+        run.verdict.run_impact.impacts = {
+            {impact, 1, 2, "records", property, "the reason", "", unit}};
         return headline_of(run.verdict).label;
     };
     EXPECT_EQ(label(Impact::kRepeated, "delivery.at-most-once"), "DUPLICATED");
     EXPECT_EQ(label(Impact::kTorn, "atomicity.transaction"), "TORN TRANSACTION");
-    EXPECT_EQ(label(Impact::kTorn, "atomicity.transaction", "aborted transactions"),
+    EXPECT_EQ(label(Impact::kTorn, "atomicity.transaction", ImpactUnit::kAbortedTransactions),
               "ABORTED READ");
     EXPECT_EQ(label(Impact::kTorn, "isolation.read-committed"), "ABORTED READ");
     EXPECT_EQ(label(Impact::kReordered, "order.offset-stable"), "OFFSET CONFLICT");

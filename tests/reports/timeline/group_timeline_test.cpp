@@ -6,6 +6,7 @@
 #include "reports/drawing/svg.h"
 #include "reports/timeline/make_timeline.h"
 #include "reports/timeline/text.h"
+#include "tests/model/text_equality.h"
 #include "tests/reports/golden.h"
 #include "tests/reports/sample_group.h"
 #include "tests/reports/sample_run.h"

@@ -1,10 +1,11 @@
 #include "reports/trace/trace_reader.h"
 
 #include <fmt/format.h>
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <rapidcheck/gtest.h>
 #include <zstd.h>
 
-#include <rapidcheck/gtest.h>
 #include <filesystem>
 #include <fstream>
 #include <iterator>
@@ -13,6 +14,7 @@
 #include "model/facts.h"
 #include "sim/facts.h"
 #include "sim/trace_file.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::reports {
 
@@ -237,7 +239,7 @@ TEST_F(TraceReader, a_file_that_is_cut_off_says_after_which_line) {
     ASSERT_FALSE(log);
     EXPECT_EQ(log.error().cause, TraceReadError::Cause::kDamaged);
     EXPECT_GT(log.error().line, 1'000);
-    EXPECT_NE(log.error().what.find("after it the file is cut off"), std::string::npos);
+    EXPECT_THAT(log.error().what, ::testing::HasSubstr("after it the file is cut off"));
 }
 
 TEST_F(TraceReader, an_empty_file_is_cut_off) {

@@ -12,11 +12,13 @@
 #include <vector>
 
 #include "checkers/explain/advice/advice_row.h"
+#include "checkers/explain/advice/remedies.h"
+#include "scenarios/experiments/set_arguments.h"
+#include "scenarios/format/plan_file.h"
 #include "scenarios/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/advice/harmful_plans.h"
 #include "tests/scenarios/advice/incidents.h"
-#include "tests/scenarios/advice/with_advice.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios {
@@ -224,22 +226,39 @@ std::string harms_in(const Verdict& verdict) {
     return text;
 }
 
+SetArguments arguments_for(const Advice& advice, const Plan& plan) {
+    if (advice.where != "topic __consumer_offsets")
+        return set_arguments_for(advice, as_scenario(plan));
+    // The brokers create that topic, so an operator moves its partitions before the first fault.
+    SetArguments moves;
+    for (std::size_t i = 0; i < 50; ++i) {
+        const std::string fault = fmt::format("fault.{}.", plan.faults.size() + i);
+        moves.push_back(fault + "at=1s");
+        moves.push_back(fmt::format("{}reassign.partition=__consumer_offsets-{}", fault, i));
+        moves.push_back(fault + "reassign.replicas=" + advice.proposed);
+    }
+    return moves;
+}
+
 class AdviceTest : public testing::TestWithParam<AdviceCase> {};
 
 TEST_P(AdviceTest, the_harm_is_gone_with_the_proposed_values) {
-    Plan plan = plan_for(GetParam());
+    const Plan plan = plan_for(GetParam());
+    SetArguments set;
     const Verdict affected = run(plan).verdict;
     ASSERT_TRUE(find(affected, GetParam().impact)) << harms_in(affected);
     for (const std::string_view key : GetParam().keys) {
         int count = 0;
         for (const Advice& advice : affected.advice) {
             if (advice.key != key) continue;
-            plan = with_advice(std::move(plan), advice);
+            std::ranges::move(arguments_for(advice, plan), std::back_inserter(set));
             count += 1;
         }
         EXPECT_GT(count, 0) << key << " is not proposed:\n" << harms_in(affected);
     }
-    const RunResult advised = run(plan);
+    const auto changed = read_plan(to_toml(plan), "plan.toml", set);
+    ASSERT_TRUE(changed) << to_string(changed.error().front());
+    const RunResult advised = run(*changed);
     for (const RunError& error : advised.errors) ADD_FAILURE() << error.what;
     // No setting brings back the records that the operator has deleted.
     std::int64_t left = 0, removed = 0;
@@ -259,6 +278,7 @@ TEST(AdviceTable, each_row_has_a_case) {
         for (const std::string_view key : each.keys) tested.emplace(each.impact, key);
     }
     for (const auto& row : checkers::advice_rules::advice_table()) {
+        EXPECT_TRUE(sim::find_by(checkers::remedies(), row.key, &checkers::Remedy::key)) << row.key;
         EXPECT_TRUE(tested.contains({row.impact, row.key}))
             << to_string(row.impact) << " " << row.key;
     }

@@ -1,3 +1,4 @@
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -16,6 +17,7 @@
 #include "scenarios/tools/audit/search/fix_search.h"
 #include "scenarios/tools/audit/search/run_audit.h"
 #include "scenarios/tools/audit/search/run_harm.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 
 namespace assize::scenarios::audit {
@@ -129,11 +131,11 @@ TEST(HarmOfRun, a_bug_of_kafka_counts_only_in_the_releases_that_have_it) {
 TEST(HarmOfRun, a_bug_that_was_seen_in_another_release_counts_and_that_is_said) {
     Outcome outcome = outcome_with_loss();
     outcome.caveats = {"wiped-replica-not-elected"};
-    EXPECT_TRUE(
-        harm_of(outcome, {4, 4}).bugs.at(0).summary.ends_with("(affected releases: 4.4.0)"));
+    EXPECT_THAT(harm_of(outcome, {4, 4}).bugs.at(0).summary,
+                ::testing::EndsWith("(affected releases: 4.4.0)"));
     const RunHarm earlier = harm_of(outcome, {3, 6});
     EXPECT_TRUE(earlier.has(Harm::kLost));
-    EXPECT_NE(earlier.bugs.at(0).summary.find("not known whether 3.6 has it"), std::string::npos);
+    EXPECT_THAT(earlier.bugs.at(0).summary, ::testing::HasSubstr("not known whether 3.6 has it"));
 }
 
 TEST(HarmOfRun, a_broken_promise_without_a_known_cause_is_listed) {

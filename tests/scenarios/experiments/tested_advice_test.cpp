@@ -16,7 +16,7 @@ constexpr std::string_view kLonelyLeader = R"toml(
     fault = [{ at = "1s", cut = { from = "broker-1", to = ["broker-2", "broker-3"] }, for = "20s" },
              { at = "15s", wipe = "broker-1", for = "1s" }])toml";
 
-/// Tests one proposal instead of those of the checkers.
+/// Tests one proposal instead of the checkers' proposals.
 TestedAdvice test_proposal(std::string_view text, checkers::Advice proposal,
                            RerunOptions options = {}) {
     const ChangeablePlan source{*read_scenario(text, "s.toml"), [&](const SetArguments& set) {

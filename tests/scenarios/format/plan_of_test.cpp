@@ -12,6 +12,7 @@
 #include "scenarios/generate/random_faults.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "sim/reseeding.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/format/files.h"
 
 namespace assize::scenarios {

@@ -102,12 +102,12 @@ TEST(Refusals, suggest_the_key_that_was_meant) {
               "s.toml:22:2: unknown key 'phasis' (did you mean phases?)\n");
     EXPECT_EQ(refusal(with("crash =", "crush =")),
               "s.toml:20:1: unknown key 'crush' (did you mean crash?)\n");
-    EXPECT_EQ(
-        refusal(with("keys = 5", "colour = 5")),
-        "s.toml:9:1: unknown key 'colour'; the allowed keys are count, topic, rate, every, "
-        "records, keys, value_bytes, tombstones, key, value, headers, file, lines, "
-        "partition, config, host, user, starts, "
-        "transactional_id, records_per_transaction, abort_ratio, timestamps, sends, resend\n");
+    EXPECT_EQ(refusal(with("keys = 5", "colour = 5")),
+              "s.toml:9:1: unknown key 'colour'; the allowed keys are count, topic, rate, every, "
+              "records, keys, value_bytes, tombstones, key, value, headers, file, lines, "
+              "partition, config, host, user, starts, "
+              "transactional_id, records_per_transaction, abort_ratio, flush_before_abort, "
+              "timestamps, sends, resend\n");
 }
 
 TEST(Refusals, come_all_at_once_in_the_order_of_the_file) {

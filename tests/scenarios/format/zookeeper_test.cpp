@@ -9,6 +9,7 @@
 #include "scenarios/format/plan_file.h"
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/generate/plan_of.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::scenarios {
 namespace {

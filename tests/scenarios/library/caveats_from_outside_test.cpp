@@ -134,7 +134,8 @@ void sync_each_record(checkers::RunConfig& setup) {
 
 bool is_later_election(const sim::Event& event) {
     const auto* changed = event.as<model::PartitionChanged>();
-    return changed && changed->leader_epoch > 0;
+    const auto* leads = event.as<model::BecameLeader>();
+    return (changed && changed->leader_epoch > 0) || (leads && leads->leader_epoch.value() > 0);
 }
 
 bool is_message_of(const sim::Event& event, std::string_view api) {
@@ -232,11 +233,12 @@ TEST(CaveatsFromOutside, do_not_blame_a_shared_transactional_id_for_a_single_fen
     EXPECT_FALSE(names_caveat(verdict, "transactional-id-shared"));
 }
 
-/// Without the elections, the checkers learn of a new leader only from the next change of its ISR.
-TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_the_election_is_seen_afterwards) {
+/// If the polls miss the elections, the checkers learn of a new leader only from its log.
+TEST(CaveatsFromOutside, explain_a_stale_offset_even_if_no_poll_shows_the_election) {
     const Withheld elections{"offset-fetch-below-high-watermark", [](const sim::Event& event) {
-                                 return is_later_election(event) &&
-                                        event.as<model::PartitionChanged>()->leader_elected;
+                                 const auto* polled = event.as<model::PartitionChanged>();
+                                 return polled && polled->leader_elected &&
+                                        is_later_election(event);
                              }};
     const checkers::Verdict verdict = verdict_without(elections);
     const checkers::CaveatInfo* cause = verdict.find("group.offsets-survive")->caveat;

@@ -1,5 +1,6 @@
 // The explanation and the picture of each scenario of the library that does not simply pass.
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -76,10 +77,11 @@ void expect_sentences(const reports::Story& story) {
     EXPECT_LE(story.steps.size(), reports::Story::kStepsMost);
     EXPECT_TRUE(std::ranges::is_sorted(story.steps, {}, &reports::StoryStep::at_ns));
     for (const reports::StoryStep& step : story.steps) {
-        EXPECT_TRUE(step.sentence.ends_with('.')) << step.sentence;
+        EXPECT_EQ(step.sentence.back(), '.') << step.sentence;
+        EXPECT_FALSE(sim::contains(step.sentence, '$')) << step.sentence;
         // These are the marks of a missing row in the tables of words.
         for (const char* raw : {"A fault starts:", "@", "{", "reader-", " none"})
-            EXPECT_EQ(step.sentence.find(raw), std::string::npos) << step.sentence;
+            EXPECT_THAT(step.sentence, ::testing::Not(::testing::HasSubstr(raw))) << step.sentence;
     }
 }
 

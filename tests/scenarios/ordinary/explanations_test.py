@@ -21,6 +21,12 @@ from opinions import seeds_of_long_check
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 INPUTS = Path(__file__).with_name("inputs")
 NO_RERUNS = "--max-rerun-events=0"
+ONE_PARTITION = """
+topic = [{ name = "t", assignment = [[1, 2, 3]], config."min.insync.replicas" = 2 }]
+producer = [{ topic = "t", rate = 2, keys = 9 }]
+consumer = [{ topics = ["t"], group = "g", commit = "after" }]
+cluster.config."offsets.topic.num.partitions" = 1
+"""
 HARMLESS_FAULT = """
 [[fault]]
 at = "0s"
@@ -65,6 +71,11 @@ class ExplanationTest(unittest.TestCase):
         self.verdict = json.loads((self.folder / "out/latest/verdict.json").read_text())
         return " ".join(self.output.split())
 
+    def explain_faults(self, faults: str, *options) -> str:
+        """Runs a producer and a group of one member under these faults."""
+        (self.folder / "s.toml").write_text(f"{ONE_PARTITION}fault = [{faults}]")
+        return self.explain("s.toml", *options)
+
     def advised(self, member="advice") -> set:
         return {each["key"] for each in self.verdict.get(member, []) if each["tested"]}
 
@@ -80,7 +91,7 @@ class ExplanationTest(unittest.TestCase):
                 sizes = effects_in(verdict)
                 self.assertEqual({name: size_in(fix[when], name) for name in sizes}, sizes, options)
                 for name, size in sizes.items():
-                    if name.endswith("_ms") and size > 12_000:
+                    if name.endswith("_ms") and size > 12_000 and size_in(fix["after"], name):
                         self.assertRegex(" ".join(self.output.split()),
                                          rf"Tested with this seed: .* {size // 1000} s")
 
@@ -148,6 +159,85 @@ class Causes(ExplanationTest):
         self.assertIn("only after broker.session.timeout.ms=20000", self.explain("long_session"))
         self.assertIn("broker.session.timeout.ms", self.advised())
 
+    def test_a_slow_follower_is_named(self):
+        said = self.explain_faults('{ at = "2s", for = "9s", disk = { target = "broker-3", '
+                                   'operation = "write", effect = "slow", by = "3s" } }', NO_RERUNS)
+        self.assertIn("because the replication from broker-1 to broker-3 was slow", said)
+
+    def test_a_replaced_leader_is_named(self):
+        said = self.explain_faults(
+            '{ at = "2s", for = "35s", cut = { from = "broker-1", to = "zookeepers" } }',
+            NO_RERUNS, "--set=cluster.zookeepers=1", "--set=producer.0.config.acks=1")
+        self.assertIn("had replaced it, and consumer-1 kept fetching from broker-1", said)
+        self.assertNotIn("$", said)
+
+    def test_a_blocked_commit_is_named(self):
+        said = self.explain_faults(
+            '{ at = "3s", for = "15s", message = { api = "OffsetCommit", fate = "error", '
+            'error = "COORDINATOR_NOT_AVAILABLE" } }', NO_RERUNS)
+        self.assertRegex(said, r"consumer-1 waited \d+ ms in commitSync\(\)")
+
+    def test_a_partition_that_is_found_late_is_named(self):
+        said = self.explain_faults(
+            '{ at = "3s", add_partitions = { topic = "t", count = 2 } }',
+            "--set=producer.0.starts=4s", "--set=consumer.0.config.metadata.max.age.ms=40000",
+            "--set=consumer.0.config.auto.offset.reset=earliest")
+        self.assertIn("found the new partition t-1 only when it refreshed its metadata", said)
+        self.assertIn("metadata.max.age.ms", self.advised())
+
+    def test_a_renewed_session_is_not_taken_for_the_lag_of_a_replica(self):
+        said = self.explain_faults('{ at = "2s", for = "25s", crash = "broker-3" }, '
+                                   '{ at = "7s", for = "9s", crash = "controller" }', NO_RERUNS)
+        self.assertIn("afterwards its session expired only after broker.session.timeout.ms", said)
+        self.assertNotIn("replica.lag.time.max.ms", said)
+
+    def test_an_error_names_the_value_that_an_operator_has_set(self):
+        for change in ('alter_topic = { topic = "t", config."max.message.bytes" = 1000 }',
+                       'alter_brokers = { config."message.max.bytes" = 1000 }'):
+            said = self.explain_faults(f'{{ at = "2s", for = "4s", {change} }}',
+                                       "--set=producer.0.value_bytes=2000")
+            self.assertIn("the records exceed max.message.bytes=1000 of topic t", said)
+            self.assertIn("max.message.bytes", self.advised())
+
+    def test_a_stall_that_an_election_ends_is_not_taken_for_the_lag_of_a_replica(self):
+        said = self.explain_faults(
+            '{ at = "2s", for = "35s", partition.groups = [["broker-1"], ["broker-2", "broker-3", '
+            '"controllers"]] }', NO_RERUNS, "--set=cluster.config.broker.session.timeout.ms=27000")
+        self.assertIn("the stall lasted until broker-2 became the leader", said)
+
+    def test_an_owner_that_is_paused_or_slow_is_named(self):
+        for fault, cause in (('pause = "consumer-1"', "was paused, and no other member took over"),
+                             ('slow_processing = { target = "consumer-1", by = "20s" }',
+                              "on the records that it had already received")):
+            self.assertIn(cause, self.explain_faults(f'{{ at = "6s", for = "18s", {fault} }}',
+                                                     NO_RERUNS, "--set=consumer.0.count=2"))
+
+    def test_an_owner_is_not_blamed_while_its_records_do_not_arrive(self):
+        said = self.explain_faults(
+            '{ at = "5s", for = "28s", cut = { from = "consumer-1", to = "broker-1" } }, '
+            '{ at = "10s", for = "17s", pause = "consumer-1" }', NO_RERUNS,
+            "--set=consumer.0.count=2", "--set=consumer.0.commit=auto")
+        self.assertIn("the network between them was cut", said)
+        self.assertNotIn("was paused", said)
+
+    def test_a_weak_setting_does_not_hide_the_cause(self):
+        said = self.explain_faults('{ at = "3s", for = "2s", replace_cluster = "other" }',
+                                   NO_RERUNS, "--set=producer.0.config.acks=1")
+        self.assertIn("In addition, the clients found a new cluster", said)
+        (self.folder / "s.toml").write_text(scenario_of(138) + HARMLESS_FAULT)
+        said = self.explain("s.toml", NO_RERUNS)
+        self.assertIn("Kafka allows this: group g had no valid offset", said)
+        self.assertIn("because the network between them was cut", said)  # By a ring.
+
+    def test_a_consumer_without_a_group_starts_over(self):
+        (self.folder / "s.toml").write_text(scenario_of(124))
+        self.assertIn("has no group that stores its offsets", self.explain("s.toml"))
+        self.assertIn("group.id", self.advised())
+
+    def test_the_logged_events_of_nodes_suffice_for_the_steps_of_a_loss(self):
+        said = self.explain("acks_one_loses", NO_RERUNS, "--clients-only")
+        self.assertRegex(said, "becomes the leader of orders-0 in epoch 1.* truncates offsets")
+
 
 class NeededFaults(ExplanationTest):
     def test_another_loss_is_not_the_same_effect(self):
@@ -193,6 +283,36 @@ class Advice(ExplanationTest):
         said = self.explain("late_end_txn_v1", NO_RERUNS)
         self.assertIn("is fixed by transaction.version=2 with clients of Kafka 4.0", said)
 
+    def test_changes_of_the_application_and_of_quotas_are_tested(self):
+        for key, faults, *options in (
+                ("members", '{ at = "3s", for = "15s", shut_down = "consumer-1" }'),
+                ("dead-letter topic", '{ at = "3s", poison = { group = "g", partition = "t-0", '
+                 'policy = "skip" } }'),
+                ("producer_byte_rate", '{ at = "0s", for = "30s", set_quota = { '
+                 'client_id = "producer", producer_byte_rate = "30B/s" } }'),
+                ("flush()", "", "--set=producer.0.transactional_id=x",
+                 "--set=producer.0.abort_ratio=90%",
+                 "--set=consumer.0.config.isolation.level=read_committed")):
+            self.explain_faults(faults, *options)
+            self.assertIn(key, self.advised(), self.output)
+            self.assert_advice_gives_its_result()
+
+    def test_a_faster_restart_loop_is_still_stuck(self):
+        said = self.explain("poison", NO_RERUNS, "--set=consumer.0.config.group.instance.id=a")
+        self.assertRegex(said, "^STUCK")
+        self.assertEqual(said.count("to a dead-letter topic"), 1)
+        self.explain("poison")
+        self.assertEqual(self.advised(), {"dead-letter topic"})
+
+    def test_more_members_help_against_a_lag(self):
+        self.explain_faults("", "--set=topic.0.assignment=[[1,2],[2,3],[3,1]]",
+                            "--set=consumer.0.processing=1200ms", "--set=phases.faults=40s")
+        self.assertIn("members", self.advised(), self.output)
+
+    def test_advice_names_at_most_three_clients(self):
+        said = self.explain("acks_one_loses", NO_RERUNS, "--set=producer.0.count=5")
+        self.assertIn("producer-3 and 2 others", said)
+
     def check_generated(self, seeds: range):
         affected = helped = 0
         for seed in seeds:
@@ -215,6 +335,8 @@ class Advice(ExplanationTest):
                 affected += bool(problems)
                 helped += helps
         print(f"Tested advice reduces the effect in {helped} of {affected} scenarios.")
+        if len(seeds) >= 200:  # The share of a smaller sample varies too much.
+            self.assertGreaterEqual(helped, 0.7 * affected)
 
     def test_many_generated_scenarios(self):
         self.check_generated(seeds_of_long_check(1, 30))

@@ -237,6 +237,12 @@ class NewPartitions(OrdinaryTest):
             self.assertEqual(result["status"], "held")
             self.assertGreater(self.events("partition_assigned")[-1]["t"], 300e9)
 
+    def test_a_refresh_after_the_end_of_the_run_leaves_it_undecided(self):
+        self.verdict(UNDECIDED, self.START + """
+            producer = [{ topic = "t", rate = 10, keys = 20, starts = "6s" }]
+            consumer = [{ topics = ["t"], group = "g", config."metadata.max.age.ms" = 3600000 }]
+            fault = [{ at = "5s", add_partitions = { topic = "t", count = 4 } }]""")
+
     def test_a_group_must_also_catch_up_with_a_recreated_topic(self):
         # The producer creates the topic again with one partition. With automatic commits, the
         # member then retries the commit for t-1 for minutes.

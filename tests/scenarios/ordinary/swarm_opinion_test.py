@@ -97,6 +97,9 @@ def history_of_log(history: list[dict]) -> list[dict]:
     sends, producers, restarts = {}, {}, Counter()
     reader, start = max(((each["process"], each["time"]) for each in history
                          if each["f"] == "assign" and "group" not in each), default=(None, 0))
+    if any((each["f"], each["type"]) == ("send", "invoke") and each["time"] > start
+           for each in history):
+        start = 0  # The run has no final read, so this reader is a consumer of the plan.
     for each in history:
         if each["f"] in ("crash-end", "power_loss-end", "shut_down-end"):
             restarts.update(each["value"].split())
@@ -186,7 +189,7 @@ class SwarmOpinion(unittest.TestCase):
         self.compare([11, 76, 112])  # These runs are short, and have several anomalies.
 
     def test_many_runs_that_once_had_a_wrong_verdict(self):
-        self.compare([179, 741, 1132])
+        self.compare([179, 741, 874, 1132])
 
     def test_many_runs(self):
         self.compare(seeds_of_long_check(1, 40))

@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "model/facts/trial.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
 

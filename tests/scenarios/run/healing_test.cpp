@@ -1,7 +1,8 @@
-#include "scenarios/target/recovery_check.h"
-
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "scenarios/target/recovery_check.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
 
@@ -122,7 +123,7 @@ TEST(Healing, is_exempt_if_the_only_complete_replica_stays_down) {
     const Healed end = healed(record(plan));
 
     EXPECT_FALSE(end.whole);
-    EXPECT_EQ(end.lacks, "orders-0 has no leader: its ISR is {}, its ELR {3}");
+    EXPECT_EQ(end.lacks, "orders-0 has no leader");
 }
 
 TEST(Healing, can_start_all_nodes_if_the_only_complete_replica_is_down) {
@@ -159,7 +160,17 @@ TEST(Healing, has_no_exemption_for_what_takes_too_long) {
     const Healed end = healed(record(plan));
 
     EXPECT_FALSE(end.whole);
-    EXPECT_NE(end.lacks.find("the ISR of orders-0 is {2 3}"), std::string::npos) << end.lacks;
+    EXPECT_EQ(end.lacks, "the ISR of orders-0 (and 1 more) is missing broker-1");
+}
+
+TEST(Healing, names_only_the_first_and_the_last_problem) {
+    Plan plan = small_plan();
+    plan.phases.healing.within = 1_ms;
+    for (const char* broker : {"broker-1", "broker-2", "broker-3"})
+        plan.faults.push_back(fault_at(1_s, fault::Crash{broker}));
+
+    EXPECT_THAT(healed(record(plan)).lacks,
+                ::testing::MatchesRegex("broker-1 [^,]*, and [^,]* more problems?\\)"));
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include <string>
 #include <utility>
 
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
 

@@ -1,5 +1,6 @@
 #include "scenarios/workloads/pipeline/pipeline_workload.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <cstdint>
@@ -91,8 +92,8 @@ TEST(PipelineWorkload, is_refused_with_a_timeout_above_the_maximum) {
     ASSERT_FALSE(verdict.run_impact.impacts.empty());
     const checkers::ImpactTotal& impact = verdict.run_impact.impacts.back();
     EXPECT_EQ(impact.impact, checkers::Impact::kRefused);
-    EXPECT_TRUE(
-        impact.sentence.starts_with("accounting-1 got the error INVALID_TRANSACTION_TIMEOUT"));
+    EXPECT_THAT(impact.sentence,
+                ::testing::StartsWith("accounting-1 got the error INVALID_TRANSACTION_TIMEOUT"));
 }
 
 TEST(PipelineWorkload, restores_the_states_of_keys_that_it_takes_over) {

@@ -1,5 +1,6 @@
 #include "scenarios/run/run.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -196,8 +197,8 @@ TEST(Run, has_an_error_for_a_topic_that_cannot_be_made) {
     const RunResult result = run(plan);
 
     ASSERT_EQ(result.errors.size(), 1u);
-    EXPECT_NE(result.errors.front().what.find("orders"), std::string::npos);
-    EXPECT_NE(result.errors.front().what.find("INVALID_REPLICATION_FACTOR"), std::string::npos);
+    EXPECT_THAT(result.errors.front().what, ::testing::HasSubstr("orders"));
+    EXPECT_THAT(result.errors.front().what, ::testing::HasSubstr("INVALID_REPLICATION_FACTOR"));
 }
 
 }  // namespace

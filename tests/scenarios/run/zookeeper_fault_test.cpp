@@ -1,5 +1,6 @@
 // Faults in a cluster with ZooKeeper.
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
@@ -7,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 #include "tests/scenarios/run/recorded.h"
 
@@ -99,7 +101,7 @@ TEST(FaultWithZooKeeper, of_kafkas_requests_spares_its_frames) {
     plan.faults = {fault_at(0_s, fault::Message{.api = "Produce", .to = {"zookeepers"}})};
     const RunResult result = run(plan);
     ASSERT_EQ(result.errors.size(), 1u);
-    EXPECT_TRUE(result.errors[0].what.ends_with("nothing matched it"));
+    EXPECT_THAT(result.errors[0].what, ::testing::EndsWith("nothing matched it"));
 }
 
 TEST(HealingWithZooKeeper, needs_a_majority_of_the_servers) {

@@ -73,7 +73,7 @@ sim::Deadline ClassicMembership::next_poll() const {
 
 bool ClassicMembership::must_join() {
     if (leader_.must_assign_again() && !member_.must_join()) {
-        member_.request_join("the partitions of the group's topics have changed");
+        member_.request_join(kNewPartitionsReason);
     }
     const bool joined_otherwise = joined_topics_ && *joined_topics_ != context_.subscription.topics;
     if (joined_otherwise && !member_.must_join()) {

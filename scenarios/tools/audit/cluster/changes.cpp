@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "checkers/explain/advice/remedies.h"
 #include "model/config/words.h"
 #include "scenarios/tools/audit/cluster/assumptions.h"
 #include "scenarios/tools/audit/cluster/topic_traits.h"
@@ -87,126 +88,17 @@ void change_topics(Deployment& deployment, const Change& change) {
     }
 }
 
-/// Bit masks for KnownRemedy::harms. Each bit stands for one impact that a fix can prevent.
-namespace prevents {
+namespace prevents = checkers::prevents;
+using KnownRemedy = checkers::Remedy;
+using RemedyOf = KnownRemedy::Of;
+using RemedyIf = KnownRemedy::If;
+
 constexpr unsigned bit_of(Harm harm) {
     return 1U << static_cast<unsigned>(harm);
 }
-constexpr unsigned kNothing = 0;
-constexpr unsigned kLoss = bit_of(Harm::kLost);
-constexpr unsigned kNoRecovery = bit_of(Harm::kNotRecovered);
-constexpr unsigned kDuplicates = bit_of(Harm::kDuplicated);
-constexpr unsigned kReordering = bit_of(Harm::kReordered);
-constexpr unsigned kSkips = bit_of(Harm::kSkipped);
-constexpr unsigned kWriteOutage = bit_of(Harm::kWriteOutage);
-constexpr unsigned kReadOutage = bit_of(Harm::kReadOutage);
-constexpr unsigned kFailedSends = bit_of(Harm::kFailedSends);
-constexpr unsigned kOutages = kWriteOutage | kReadOutage | kFailedSends;
-constexpr unsigned kAll = ~0U;
-}  // namespace prevents
+static_assert(bit_of(Harm::kFailedSends) == prevents::kFailedSends);
 
-/// A change of a setting that can prevent some impacts.
-struct KnownRemedy {
-    enum class Of : std::uint8_t {
-        kProducers,
-        kConsumers,
-        kTopics,
-        kInternalTopics,
-        kNodes,
-        kContainers
-    };
-    /// The condition for proposing the change. For example, kLess means that the current value must
-    /// be less than the proposed value.
-    enum class If : std::uint8_t { kOther, kLess, kMore, kZero };
-    unsigned harms;
-    Of of;
-    std::string_view key;
-    If when;
-    const char* proposed;
-    /// The space-separated keys of other changes that this change requires.
-    std::string_view needs = {};
-    std::string_view faults =
-        {};  // The only rows in which to try the change. Empty means all rows.
-};
-
-using RemedyOf = KnownRemedy::Of;
-using RemedyIf = KnownRemedy::If;
-/// The known fixes, cheapest first: container and client settings, cluster settings, more hardware,
-/// an upgrade, and finally an fsync after every write. The fixes for timeouts restore Kafka's
-/// defaults.
-///
-/// An entry with prevents::kNothing is listed only because other entries require it. These
-/// entries then require no other entry with the same key, wherever that entry is in the list.
-///
-/// The fsync for topics is marked prevents::kAll, although an fsync does not prevent outages. The
-/// reason is that a fix for an outage may lose data unless the fsync is added too.
-constexpr KnownRemedy kKnownRemedies[] = {
-    {prevents::kAll, RemedyOf::kContainers, Change::kAdvertised, RemedyIf::kOther, "name", "",
-     "remote-client rolling-update new-address"},
-    {prevents::kAll, RemedyOf::kContainers, Change::kGracePeriod, RemedyIf::kLess, "30", "",
-     "rolling-update new-address"},
-    {prevents::kAll, RemedyOf::kContainers, Change::kStartupProbe, RemedyIf::kLess, "600", "",
-     "slow-recovery rolling-update new-address"},
-    {prevents::kAll, RemedyOf::kContainers, Change::kMinReady, RemedyIf::kLess, "60", "",
-     "rolling-update"},
-    {prevents::kAll, RemedyOf::kProducers, "connections.max.idle.ms", RemedyIf::kMore, "180000", "",
-     "idle-connection"},
-    {prevents::kAll, RemedyOf::kConsumers, "max.poll.interval.ms", RemedyIf::kLess, "300000", "",
-     "poison-record"},
-    {prevents::kLoss | prevents::kSkips, RemedyOf::kProducers, "acks", RemedyIf::kOther, "all"},
-    {prevents::kDuplicates | prevents::kReordering, RemedyOf::kProducers, "enable.idempotence",
-     RemedyIf::kOther, "true", "acks max.in.flight.requests.per.connection retries"},
-    {prevents::kNothing, RemedyOf::kProducers, "max.in.flight.requests.per.connection",
-     RemedyIf::kMore, "5"},
-    {prevents::kWriteOutage | prevents::kFailedSends, RemedyOf::kProducers, "retries",
-     RemedyIf::kLess, "2147483647"},
-    {prevents::kNothing, RemedyOf::kProducers, "retries", RemedyIf::kZero, "2147483647"},
-    {prevents::kFailedSends, RemedyOf::kProducers, "delivery.timeout.ms", RemedyIf::kLess,
-     "120000"},
-    {prevents::kFailedSends, RemedyOf::kProducers, "max.block.ms", RemedyIf::kLess, "60000"},
-    {prevents::kSkips, RemedyOf::kConsumers, Client::kAutoOffsetStore, RemedyIf::kOther, "false"},
-    {prevents::kSkips, RemedyOf::kConsumers, "auto.offset.reset", RemedyIf::kOther, "earliest"},
-    {prevents::kDuplicates | prevents::kSkips, RemedyOf::kConsumers, "enable.auto.commit",
-     RemedyIf::kOther, "false"},
-    {prevents::kReadOutage, RemedyOf::kConsumers, "group.instance.id", RemedyIf::kOther,
-     "unique-for-each-consumer"},
-    {prevents::kLoss | prevents::kDuplicates | prevents::kReordering | prevents::kSkips,
-     RemedyOf::kTopics, "unclean.leader.election.enable", RemedyIf::kOther, "false"},
-    {prevents::kAll, RemedyOf::kNodes, Change::kVolumes, RemedyIf::kOther, "true"},
-    {prevents::kAll, RemedyOf::kTopics, Change::kRacks, RemedyIf::kLess, "3"},
-    // More replicas also require a higher min.insync.replicas. With min.insync.replicas=1, the ISR
-    // can shrink to one replica, and a fault on that replica would lose records.
-    {prevents::kAll, RemedyOf::kTopics, Change::kReplicationFactor, RemedyIf::kLess, "3",
-     "min.insync.replicas brokers"},
-    {prevents::kNoRecovery | prevents::kDuplicates | prevents::kSkips | prevents::kOutages,
-     RemedyOf::kInternalTopics, Change::kReplicationFactor, RemedyIf::kLess, "3", "brokers"},
-    {prevents::kAll, RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kLess, "2",
-     "replication.factor brokers"},
-    {prevents::kDuplicates | prevents::kSkips, RemedyOf::kInternalTopics, "min.insync.replicas",
-     RemedyIf::kLess, "2", "replication.factor brokers"},
-    {prevents::kOutages, RemedyOf::kTopics, "min.insync.replicas", RemedyIf::kMore, "2"},
-    {prevents::kReadOutage, RemedyOf::kConsumers, "session.timeout.ms", RemedyIf::kMore, "45000",
-     "heartbeat.interval.ms"},
-    {prevents::kNothing, RemedyOf::kConsumers, "heartbeat.interval.ms", RemedyIf::kMore, "3000"},
-    {prevents::kWriteOutage | prevents::kFailedSends, RemedyOf::kProducers, "request.timeout.ms",
-     RemedyIf::kMore, "30000"},
-    {prevents::kReadOutage, RemedyOf::kConsumers, "request.timeout.ms", RemedyIf::kMore, "30000"},
-    {prevents::kOutages, RemedyOf::kNodes, "replica.lag.time.max.ms", RemedyIf::kMore, "30000"},
-    {prevents::kOutages, RemedyOf::kNodes, "zookeeper.session.timeout.ms", RemedyIf::kMore,
-     "18000"},
-    {prevents::kOutages, RemedyOf::kNodes, "broker.session.timeout.ms", RemedyIf::kMore, "9000",
-     "broker.heartbeat.interval.ms"},
-    {prevents::kNothing, RemedyOf::kNodes, "broker.heartbeat.interval.ms", RemedyIf::kMore, "2000"},
-    {prevents::kNothing, RemedyOf::kNodes, Change::kBrokers, RemedyIf::kLess, "3"},
-    {prevents::kAll, RemedyOf::kNodes, Change::kVoters, RemedyIf::kLess, "3"},
-    {prevents::kLoss | prevents::kNoRecovery | prevents::kSkips | prevents::kOutages,
-     RemedyOf::kNodes, Change::kRacks, RemedyIf::kLess, "3", "brokers"},
-    {prevents::kLoss | prevents::kDuplicates | prevents::kSkips, RemedyOf::kNodes, Change::kRelease,
-     RemedyIf::kOther, "4.1", "", "last-replica-power-loss last-replica-disk-loss"},
-    {prevents::kAll, RemedyOf::kTopics, "flush.messages", RemedyIf::kMore, "1"},
-    {prevents::kDuplicates | prevents::kSkips, RemedyOf::kInternalTopics, "flush.messages",
-     RemedyIf::kMore, "1"},
-};
+const std::span<const KnownRemedy> kKnownRemedies = checkers::remedies();
 
 /// Adds the change to the candidate if the current value needs to change. An empty current value
 /// means that the change does not apply.
@@ -277,7 +169,7 @@ std::string present_at_nodes(const Deployment& deployment, std::string_view key)
 
 void propose_for_topic(Candidate& candidate, const KnownRemedy& remedy, const TopicTraits& topic,
                        std::size_t racks) {
-    Change change{model::config::Scope::kTopic, std::string(remedy.key), "", remedy.proposed};
+    Change change{model::config::Scope::kTopic, std::string(remedy.key), "", remedy.usual.value};
     bool is_own = topic.listed != nullptr;
     if (remedy.key == Change::kRacks) {
         if (!topic.is_badly_spread) return;
@@ -304,26 +196,27 @@ void propose_remedy(Candidate& candidate, const KnownRemedy& remedy, const Deplo
     using enum model::config::Scope;
     const std::string key(remedy.key);
     for (Orchestration each : deployment.orchestrations) {
-        if (const auto old = change_containers(each, {kBroker, key, "", remedy.proposed}))
-            propose_change(candidate, remedy, {kBroker, key, old->value, remedy.proposed});
+        if (const auto old = change_containers(each, {kBroker, key, "", remedy.usual.value}))
+            propose_change(candidate, remedy, {kBroker, key, old->value, remedy.usual.value});
     }
-    if (remedy.of == RemedyOf::kContainers) return;
-    if (remedy.of == RemedyOf::kNodes) {
-        return propose_change(candidate, remedy,
-                              {kBroker, key, present_at_nodes(deployment, key), remedy.proposed});
+    if (remedy.usual.of == RemedyOf::kContainers) return;
+    if (remedy.usual.of == RemedyOf::kNodes) {
+        return propose_change(
+            candidate, remedy,
+            {kBroker, key, present_at_nodes(deployment, key), remedy.usual.value});
     }
-    if (remedy.of == RemedyOf::kTopics || remedy.of == RemedyOf::kInternalTopics) {
+    if (remedy.usual.of == RemedyOf::kTopics || remedy.usual.of == RemedyOf::kInternalTopics) {
         const std::size_t racks = brokers_by_rack(deployment).size();
         for (const TopicTraits& topic : topics) {
-            if (topic.is_internal() != (remedy.of == RemedyOf::kInternalTopics)) continue;
+            if (topic.is_internal() != (remedy.usual.of == RemedyOf::kInternalTopics)) continue;
             propose_for_topic(candidate, remedy, topic, racks);
         }
         return;
     }
     for (const Client& client : deployment.clients) {
-        if ((client.scope == kProducer) != (remedy.of == RemedyOf::kProducers)) continue;
+        if ((client.scope == kProducer) != (remedy.usual.of == RemedyOf::kProducers)) continue;
         propose_change(candidate, remedy,
-                       {client.scope, key, present_at_client(client, key), remedy.proposed});
+                       {client.scope, key, present_at_client(client, key), remedy.usual.value});
     }
 }
 
@@ -336,9 +229,9 @@ void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
     const std::size_t before = candidate.size();
     propose_remedy(candidate, remedy, deployment, topics);
     if (candidate.size() == before) return;
-    for (const std::string_view key : model::config::Words(remedy.needs)) {
+    for (const std::string_view key : model::config::Words(remedy.usual.needs)) {
         const auto is_minimum = [&](const KnownRemedy& each) {
-            return each.key == key && each.harms == prevents::kNothing;
+            return each.key == key && each.usual.value && each.usual.prevents == prevents::kNothing;
         };
         const bool has_minimum = std::ranges::any_of(kKnownRemedies, is_minimum);
         for (const KnownRemedy& needed : kKnownRemedies) {
@@ -346,8 +239,10 @@ void propose_with_needs(Candidate& candidate, const KnownRemedy& remedy,
             // Internal topics may need more replicas, because they can inherit a higher
             // min.insync.replicas from the brokers.
             const bool is_needless =
-                needed.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
-            if (needed.key != key || is_needless || (has_minimum && !is_minimum(needed))) continue;
+                needed.usual.of == RemedyOf::kInternalTopics && key != Change::kReplicationFactor;
+            if (needed.key != key || !needed.usual.value || is_needless ||
+                (has_minimum && !is_minimum(needed)))
+                continue;
             propose_with_needs(candidate, needed, deployment, topics, proposed);
         }
     }
@@ -376,8 +271,8 @@ std::optional<Placed<std::string>> change_containers(Orchestration& brokers, con
 
 bool can_affect(const Candidate& candidate, std::string_view fault) {
     const auto* remedy = sim::find_by(kKnownRemedies, candidate[0].key, &KnownRemedy::key);
-    if (!remedy || remedy->faults.empty()) return true;
-    for (const std::string_view each : model::config::Words(remedy->faults)) {
+    if (!remedy || remedy->usual.faults.empty()) return true;
+    for (const std::string_view each : model::config::Words(remedy->usual.faults)) {
         if (each == fault) return true;
     }
     return false;
@@ -389,7 +284,7 @@ Deployment with_changes(Deployment deployment, std::span<const Change> changes) 
     for (const Change& change : changes) {
         for (Orchestration& each : deployment.orchestrations) change_containers(each, change);
         const auto* remedy = sim::find_by(kKnownRemedies, change.key, &KnownRemedy::key);
-        if (remedy && remedy->of == RemedyOf::kContainers) continue;
+        if (remedy && remedy->usual.of == RemedyOf::kContainers) continue;
         if (change.scope == kBroker) change_nodes(deployment, change.key, change.proposed);
         if (change.scope == kTopic) change_topics(deployment, change);
         for (Client& client : deployment.clients) {
@@ -420,7 +315,7 @@ std::vector<Candidate> candidate_changes(const Deployment& deployment, const Sma
 
     std::vector<Candidate> candidates;
     for (const KnownRemedy& remedy : kKnownRemedies) {
-        if ((remedy.harms & prevents::bit_of(harm)) == 0) continue;
+        if ((remedy.usual.prevents & bit_of(harm)) == 0) continue;
         Candidate candidate;
         std::set<std::ptrdiff_t> proposed;
         propose_with_needs(candidate, remedy, whole, topics, proposed);

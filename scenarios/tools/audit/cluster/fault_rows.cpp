@@ -303,14 +303,16 @@ struct RowKind {
     Frequency frequency;
     const char* subject;
     void (RowFaults::*add)();
-    const char* description;  // If it contains "assumed", it is also listed as an assumption.
+    const char* description;
     Needs needs = Needs::kNothing;
     RowPart part = RowPart::kAny;
     RowTarget target = RowTarget::kSomeNodes;
+    bool has_assumption = false;
 };
 
 using RowNeeds = RowKind::Needs;
 using RowDeath = RowFaults::Death;
+constexpr bool kAssumes = true;
 constexpr RowKind kRowKinds[] = {
     {"crash", Frequency::kCommon, "One crash", &RowFaults::one_death<RowDeath::kCrash>,
      "The process of {victim} is killed, and is down for {away}. {behind}"},
@@ -336,30 +338,30 @@ constexpr RowKind kRowKinds[] = {
      "The disk of {victim} is replaced by an empty one, which takes {away}. {behind}"},
     {"rolling-update", Frequency::kCommon, "A rolling update", &RowFaults::rolling_update,
      "Kubernetes replaces each pod in turn. Its old IP address is assumed to be cached for 30s.",
-     RowNeeds::kNothing, RowPart::kRoll},
+     RowNeeds::kNothing, RowPart::kRoll, RowTarget::kSomeNodes, kAssumes},
     {"new-address", Frequency::kCommon, "One replaced container", &RowFaults::new_address,
      "A broker is stopped, is assumed to close its logs in 20s, and gets a new IP address.",
-     RowNeeds::kNothing, RowPart::kVolumes},
+     RowNeeds::kNothing, RowPart::kVolumes, RowTarget::kSomeNodes, kAssumes},
     {"remote-client", Frequency::kCommon, "The advertised address", &RowFaults::remote_client,
      "Nothing fails. Clients in other containers connect to the advertised addresses.",
      RowNeeds::kNothing, RowPart::kRemote},
     {"slow-recovery", Frequency::kOccasional, "A long log recovery", &RowFaults::slow_recovery,
      "A killed broker is assumed to recover 6 GiB, which takes 2 minutes with one thread.",
-     RowNeeds::kNothing, RowPart::kVolumes},
+     RowNeeds::kNothing, RowPart::kVolumes, RowTarget::kSomeNodes, kAssumes},
     {"wrong-id", Frequency::kOccasional, "A start with a wrong id", &RowFaults::wrong_id,
      "A broker has a wrong node id for {away}.", RowNeeds::kNothing, RowPart::kVolumes},
     {"dns-outage", Frequency::kOccasional, "A DNS outage", &RowFaults::dns_outage,
      "Lookups are assumed to fail for 20s, while the connections of a broker are reset.",
-     RowNeeds::kNothing, RowPart::kContainers},
+     RowNeeds::kNothing, RowPart::kContainers, RowTarget::kSomeNodes, kAssumes},
     {"idle-connection", Frequency::kOccasional, "An idle connection", &RowFaults::idle_connection,
      "A load balancer is assumed to forget a producer's connection after 4 idle minutes.",
-     RowNeeds::kNothing, RowPart::kCloud},
+     RowNeeds::kNothing, RowPart::kCloud, RowTarget::kSomeNodes, kAssumes},
     {"offset-reset", Frequency::kOccasional, "An offset reset", &RowFaults::offset_reset,
      "A stopped group is moved back by 5 records. Duplicates are assumed to be intended.",
-     RowNeeds::kNothing, RowPart::kGroup},
+     RowNeeds::kNothing, RowPart::kGroup, RowTarget::kSomeNodes, kAssumes},
     {"poison-record", Frequency::kOccasional, "A poison record", &RowFaults::poison_record,
      "A consumer is assumed to retry a bad record for 20s, and then to use a dead-letter topic.",
-     RowNeeds::kNothing, RowPart::kGroup},
+     RowNeeds::kNothing, RowPart::kGroup, RowTarget::kSomeNodes, kAssumes},
     {"lagging-follower-then-crash", Frequency::kOccasional,
      "A crash of the leader while a follower lags", &RowFaults::lagging_follower<RowDeath::kCrash>,
      "{out} crashes for {away}.", RowNeeds::kTwoReplicas},
@@ -442,6 +444,7 @@ std::vector<Row> rows_of(const SmallCluster& cluster) {
     for (const RowKind& kind : kRowKinds) {
         if (!is_described(cluster, kind.part)) continue;
         Row row{.fault = kind.fault, .subject = kind.subject, .frequency = kind.frequency};
+        row.has_assumption = kind.has_assumption;
         if (kind.add == &RowFaults::offset_reset) row.intended = Harm::kDuplicated;
         if (!cluster.without_volume.empty() && row.fault.find("restart") != std::string::npos) {
             row.subject += " with new containers";

@@ -136,7 +136,7 @@ public:
         }
         std::vector<Document::Row> faults;
         for (const Row& row : result_.rows) {
-            faults.push_back({row.fault, row.not_applicable.empty() ? row.description
+            faults.push_back({row.fault, row.not_applicable.empty() ? std::string(row.description)
                                                                     : wording::why_empty(row)});
         }
         document_.heading("The faults", Document::Level::kDetail);

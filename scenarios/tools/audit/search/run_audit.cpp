@@ -220,7 +220,7 @@ AuditResult result_before_runs(const Deployment& deployment, const SmallCluster&
     };
     add(result.deployment.assumed, cluster.assumed);
     for (const Row& row : result.rows) {
-        if (row.description.find("assumed") != std::string::npos)
+        if (row.has_assumption)
             add(result.deployment.assumed, {{Note::Weight::kOutage, row.description}});
     }
     add(result.deployment.ignored, cluster.ignored);

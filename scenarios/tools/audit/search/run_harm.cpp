@@ -4,7 +4,6 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <cstdio>
 
 #include "checkers/caveat_list.h"
 #include "checkers/core/property_table.h"
@@ -13,16 +12,12 @@ namespace assize::scenarios::audit {
 
 namespace {
 
-/// Returns whether the release has the bug, or std::nullopt if this is unknown. The result can be
-/// false only if `bug.versions` is a range, such as "3.0 to 3.6". If it is a single version, the
-/// bug was looked for only in that version, and other releases may have the bug too.
+/// Returns whether the release has the bug, or std::nullopt if this is unknown.
 std::optional<bool> release_has_bug(KafkaVersion release, const checkers::CaveatInfo& bug) {
-    KafkaVersion first;
-    KafkaVersion last;
-    const int numbers = std::sscanf(std::string(bug.versions).c_str(), "%d.%d to %d.%d",
-                                    &first.major, &first.minor, &last.major, &last.minor);
-    if (numbers == 4) return first <= release && release <= last;
-    if (bug.versions.starts_with("all") || (numbers == 2 && first == release)) return true;
+    const std::pair<int, int> own{release.major, release.minor};
+    const auto& [first, last, is_range] = bug.affected;
+    if (is_range) return first <= own && own <= last;
+    if (own == first || own == last) return true;
     return std::nullopt;
 }
 

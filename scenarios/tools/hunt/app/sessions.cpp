@@ -197,6 +197,9 @@ Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
         each.summary =
             fmt::format("{}: {}", reports::in_words(*headline.impact), headline.about->summary);
     }
+    if (outcome.why.empty())
+        outcome.undecided =
+            session.was_cut_off ? std::string(kCutOff) : checkers::undecided_check(verdict);
     if (!outcome.failures.empty()) {
         outcome.ending = kViolated;
     } else if (outcome.why.empty() && session.was_cut_off) {

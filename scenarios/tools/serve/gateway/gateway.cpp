@@ -189,11 +189,10 @@ void Gateway::drop(SocketId socket, DropReason reason) {
     if (const auto failure = login_failure_of(reason)) {
         // Report port 0 as the client's port, because the TLS handshake failed before a simulated
         // connection was opened.
-        const char* detail =
-            reason == DropReason::kRefusedByClient ? "real TLS of the client" : "real TLS";
-        process_.incarnation().emit(
-            model::LoginFailed{process_.host().id(), sim::Port(0), *failure, "", detail},
-            {.changed = sim::Changed::kYes});
+        model::LoginFailed failed{process_.host().id(), sim::Port(0), *failure};
+        failed.ended_by = reason == DropReason::kRefusedByClient ? model::RealTlsSide::kClient
+                                                                 : model::RealTlsSide::kBroker;
+        process_.incarnation().emit(failed, {.changed = sim::Changed::kYes});
     }
     const auto found = links_.find(socket);
     if (found != links_.end()) close(found->second, Output::Kind::kReset);

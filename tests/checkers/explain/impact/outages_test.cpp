@@ -1,11 +1,13 @@
 #include "checkers/explain/impact/outages.h"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <algorithm>
 
 #include "checkers/explain/impact/latencies.h"
 #include "tests/checkers/properties/told_trial.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {
@@ -107,7 +109,8 @@ TEST(Outages, a_leader_whose_high_watermark_stands_still_names_the_follower_that
     ASSERT_EQ(outages.size(), 1u);
     EXPECT_EQ(outages[0].kind, OutageKind::kStalledIsr);
     EXPECT_EQ(outages[0].length(), 8_s);
-    EXPECT_TRUE(outages[0].cause.starts_with("broker-2 was down (crashed)")) << outages[0].cause;
+    EXPECT_THAT(outages[0].cause, ::testing::StartsWith("broker-2 was down (crashed)"))
+        << outages[0].cause;
 }
 
 TEST(Outages, a_controller_without_a_majority_is_none_and_a_quick_failover_is_no_outage) {

@@ -8,6 +8,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/properties/told_trial.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {
@@ -87,7 +88,8 @@ public:
             for (const Violation& each : findings.violations) {
                 PropertyVerdict told;
                 each.describe(told);
-                if (told.summary.find(words) != std::string::npos) all += told.summary;
+                if (std::string_view(told.summary).find(words) != std::string::npos)
+                    all += told.summary;
             }
         }
         return all;

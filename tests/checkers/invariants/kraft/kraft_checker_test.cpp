@@ -366,7 +366,7 @@ TEST_F(KraftCheckerTest, a_leader_loads_no_snapshot) {
 TEST_F(KraftCheckerTest, no_leader_asks_to_truncate_committed_records) {
     tell(3, KraftFailed{.node = 3, .why = "cannot truncate the metadata log"});
     EXPECT_EQ(told.violated(), "");
-    tell(2, KraftFailed{.node = 2, .why = std::string(KraftFailed::kTruncatesCommitted)});
+    tell(2, KraftFailed{.node = 2, .why = "", .truncates_committed = true});
     EXPECT_EQ(first(), "quorum_keeps_committed");
 }
 

@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "tests/checkers/invariants/told.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {

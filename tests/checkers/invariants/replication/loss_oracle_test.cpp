@@ -7,6 +7,7 @@
 
 #include "sim/disk/facts.h"
 #include "tests/checkers/properties/told_trial.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {

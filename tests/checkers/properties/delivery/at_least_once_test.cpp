@@ -4,6 +4,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/state/script.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {

@@ -1,5 +1,6 @@
 // Committed offsets as members see them, without any fact of a coordinator.
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include "checkers/core/property_table.h"
@@ -53,7 +54,8 @@ TEST(OffsetsSeen, an_offset_that_nobody_committed_has_jumped) {
     MembersOnly script;
     script.answer(4);
     EXPECT_EQ(script.after_takeover(5), "violated* held*");
-    EXPECT_TRUE(script.verdict(Property::kOffsetsSurvive).summary.ends_with("jumped from 4 to 5"));
+    EXPECT_THAT(script.verdict(Property::kOffsetsSurvive).summary,
+                ::testing::EndsWith("jumped from 4 to 5"));
 }
 
 TEST(OffsetsSeen, an_older_offset_without_an_answer_was_committed_late) {

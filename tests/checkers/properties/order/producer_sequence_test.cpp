@@ -5,6 +5,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/properties/told_trial.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {

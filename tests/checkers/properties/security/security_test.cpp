@@ -5,6 +5,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/properties/told_trial.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {
@@ -85,7 +86,7 @@ public:
     std::string outcome(Property property) {
         const PropertyVerdict verdict = about(property);
         const bool is_broken = verdict.has_violation() && verdict.promise == Promise::kPromised;
-        return is_broken ? verdict.summary : std::string(to_string(verdict.status));
+        return is_broken ? std::string(verdict.summary) : std::string(to_string(verdict.status));
     }
 
     sim::HostId peer = host("producer-1");
@@ -378,7 +379,7 @@ TEST(AclsSurvive, acknowledged_changes_are_committed_and_reach_each_node) {
           "held"},
          {[](auto& t) { t.remove("0"), acknowledge(t, true); },
           "was acknowledged, and is not committed"},
-         {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no ACL 0"}); },
+         {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no ACL 0", true}); },
           "broker-1 stopped"},  // KAFKA-13889
          {[](auto& t) { t.tell("broker-1", model::MetadataRefused{1, "no topic"}); }, "held"},
          {[](auto& t) {

@@ -3,6 +3,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {

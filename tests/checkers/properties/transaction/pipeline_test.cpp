@@ -5,6 +5,7 @@
 #include "checkers/state/clients/provenance.h"
 #include "tests/checkers/properties/transaction/pipeline_script.h"
 #include "tests/checkers/state/legal_pipeline.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {

@@ -2,6 +2,7 @@
 
 #include "checkers/core/property_table.h"
 #include "tests/checkers/properties/transaction/transaction_script.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::checkers {
 namespace {
@@ -246,7 +247,7 @@ TEST(ReadCommittedTest, a_skip_is_certain_only_if_the_producer_saw_the_commit) {
 TEST(ReadCommittedTest, an_aborted_transaction_in_the_final_read_counts_as_an_aborted_read) {
     DisputedTransaction script(false, model::TransactionOutcome::kDone);
     const ImpactTotal& worst = script.finish().run_impact.impacts.at(0);
-    EXPECT_EQ(worst.what, kAbortedButRead);
+    EXPECT_EQ(worst.unit, ImpactUnit::kAbortedTransactions);
     EXPECT_EQ(worst.of, 1);
 }
 

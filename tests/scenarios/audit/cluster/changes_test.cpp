@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 
 namespace assize::scenarios::audit {

@@ -5,6 +5,7 @@
 
 #include "scenarios/format/read_scenario.h"
 #include "scenarios/plan/topology.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 
 namespace assize::scenarios::audit {

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "scenarios/batch/results/plan_comment.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {

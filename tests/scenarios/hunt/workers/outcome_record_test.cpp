@@ -3,6 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "scenarios/batch/attempt.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::scenarios {
 namespace {

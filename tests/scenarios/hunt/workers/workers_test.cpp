@@ -1,6 +1,7 @@
 #include "scenarios/batch/workers/workers.h"
 
 #include <dirent.h>
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 #include <poll.h>
 #include <signal.h>
@@ -19,6 +20,7 @@
 
 #include "checkers/core/checker_assert.h"
 #include "sim/invariant.h"
+#include "tests/model/text_equality.h"
 #include "tests/scenarios/run/plans.h"
 
 namespace assize::scenarios {
@@ -134,7 +136,7 @@ TEST(Workers, report_a_failed_assertion_of_a_checker_as_an_internal_error) {
     ASSERT_EQ(outcome.failures.size(), 1U);
     EXPECT_EQ(outcome.failures[0].property, "internal-error");
     EXPECT_TRUE(outcome.failures[0].signature.starts_with("internal-error-"));
-    EXPECT_TRUE(outcome.failures[0].summary.starts_with("internal error: "));
+    EXPECT_THAT(outcome.failures[0].summary, ::testing::StartsWith("internal error: "));
     EXPECT_EQ(outcomes.at(200).ending, Ending::kNoVerdict);
 }
 

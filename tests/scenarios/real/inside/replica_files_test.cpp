@@ -6,6 +6,7 @@
 
 #include "checkers/core/property_table.h"
 #include "model/wire/record_batch.h"
+#include "tests/model/text_equality.h"
 
 namespace assize::scenarios::real {
 namespace {

@@ -1,0 +1,106 @@
+#include "reports/timeline/process_spans.h"
+
+#include "model/facts.h"
+#include "sim/facts.h"
+
+namespace assize::reports {
+
+namespace {
+
+struct ProcessStatus : ProcessLife {
+    std::int64_t leader_epoch = -1;
+    bool leads_ensemble = false;
+    bool is_replica = false;  // A ZooKeeper server counts as a replica.
+    bool in_sync = false;
+    bool owns = false;
+
+    Timeline::LaneStateKind state(bool has_zookeeper) const {
+        using enum Timeline::LaneStateKind;
+        if (is_down) return kDown;
+        if (is_paused) return kPaused;
+        if (leader_epoch >= 0 || leads_ensemble) return kLeader;
+        if (is_replica) return in_sync ? kInSync : kOutOfSync;
+        // With ZooKeeper, the role of the controller is drawn as a Timeline::Period.
+        if (is_controller && !has_zookeeper) return kActive;
+        return owns ? kOwner : kUp;
+    }
+};
+
+void take_own_event(ProcessStatus& status, const EventLog& log, std::size_t event) {
+    status.take(log.kind_of(event));
+    if (log.is<sim::ProcessStarted, sim::ProcessDied>(event)) {
+        status.leader_epoch = -1;
+        status.leads_ensemble = status.owns = false;
+        status.in_sync &=
+            model::role_of_process(log.process_of(event)) != model::ProcessRole::kZooKeeper;
+    } else if (log.is<model::ZabStateChanged>(event)) {
+        status.is_replica = true;
+        status.in_sync = log.text(event, &model::ZabStateChanged::phase) == "broadcast";
+        status.leads_ensemble =
+            status.in_sync && log.text(event, &model::ZabStateChanged::state) == "leading";
+    } else if (log.is<model::BecameLeader>(event)) {
+        status.leader_epoch = log.number(event, &model::BecameLeader::leader_epoch).value_or(0);
+    } else if (log.is<model::BecameFollower, model::ReplicaStopped>(event)) {
+        status.leader_epoch = -1;
+    } else if (log.is<model::PartitionAssigned, model::PartitionRevoked>(event)) {
+        status.owns = log.is<model::PartitionAssigned>(event);
+    }
+}
+
+void take_decision(std::map<std::string, ProcessStatus>& all, const EventLog& log,
+                   const Describer& describer, std::size_t event) {
+    const auto replicas = log.numbers(event, &model::PartitionChanged::replicas);
+    const auto isr = log.numbers(event, &model::PartitionChanged::isr);
+    if (!replicas || !isr) return;
+    for (auto& [name, status] : all)
+        status.is_replica &= model::role_of_process(name) == model::ProcessRole::kZooKeeper;
+    for (const std::int64_t id : *replicas) {
+        ProcessStatus& status = all[describer.node_name(id)];
+        status.is_replica = true;
+        status.in_sync = sim::contains(*isr, id);
+    }
+}
+
+}  // namespace
+
+void ProcessLife::take(std::string_view kind) {
+    if (kind == sim::ProcessStarted::kName || kind == sim::ProcessDied::kName)
+        *this = {.is_down = kind == sim::ProcessDied::kName};
+    if (kind == sim::ProcessPaused::kName || kind == sim::ProcessResumed::kName)
+        is_paused = kind == sim::ProcessPaused::kName;
+    if (kind == model::ControllerActivated::kName || kind == model::ControllerResigned::kName)
+        is_controller = kind == model::ControllerActivated::kName;
+}
+
+std::map<std::string, std::vector<ProcessSpan>> process_spans(const EventLog& log,
+                                                              const Describer& describer,
+                                                              std::string_view partition) {
+    std::map<std::string, ProcessStatus> statuses;
+    std::map<std::string, std::vector<ProcessSpan>> spans;
+    for (std::size_t i = 0; i < log.size(); ++i) {
+        const bool is_about_process =
+            log.is<sim::ProcessStarted, sim::ProcessDied, sim::ProcessPaused, sim::ProcessResumed,
+                   model::ControllerActivated, model::ControllerResigned, model::ZabStateChanged>(
+                i);
+        const bool is_about_role =
+            log.is<model::BecameLeader, model::BecameFollower, model::ReplicaStopped,
+                   model::PartitionChanged, model::PartitionAssigned, model::PartitionRevoked>(i);
+        if (!is_about_process && (!is_about_role || describer.partition_of(i) != partition))
+            continue;
+        if (log.is<model::PartitionChanged>(i)) {
+            take_decision(statuses, log, describer, i);
+        } else {
+            take_own_event(statuses[std::string(log.process_of(i))], log, i);
+        }
+        for (const auto& [name, status] : statuses) {
+            const auto state = status.state(!describer.zookeeper().servers().empty());
+            std::vector<ProcessSpan>& own = spans[name];
+            if (own.empty() || own.back().state != state ||
+                own.back().leader_epoch != status.leader_epoch)
+                own.push_back({i, state, status.leader_epoch});
+        }
+    }
+    return spans;
+}
+
+}  // namespace assize::reports

@@ -1,7 +1,6 @@
 #include "reports/drawing/fault_effects.h"
 
 #include <algorithm>
-#include <charconv>
 #include <map>
 #include <optional>
 #include <set>
@@ -78,28 +77,14 @@ private:
 
     // If the event installs a network rule for this fault, records the rule. A network rule tells
     // the simulated network to disturb certain traffic. The trace has these events directly after
-    // the start of the fault. If a rule separates hosts, its description lists the hosts of each
-    // side in braces, as in "cut {0} <-> {1, 2}".
+    // the start of the fault.
     void learn_rule(std::size_t index) {
         const std::string_view kind = log_.kind_of(index);
         if (kind == model::FaultBegan::kName || log_[index].at != log_[fault_].at)
             is_starting_ = false;
         if (!is_starting_ || kind != sim::RuleInstalled::kName) return;
         rules_.insert(log_.number(index, &sim::RuleInstalled::rule).value_or(-1));
-        const std::string_view text =
-            log_.text(index, &sim::RuleInstalled::description).value_or("");
-        // Maps each process to its side of the network partition. A side is identified by the
-        // position of its "{" in `text`.
-        std::map<std::string, std::size_t> sides;
-        for (std::size_t open = text.find('{'); open != text.npos;
-             open = text.find('{', open + 1)) {
-            const std::size_t close = std::min(text.find('}', open), text.size());
-            for (std::size_t at = open; at < close; at = text.find(' ', at + 1)) {
-                std::int64_t host = -1;
-                std::from_chars(text.data() + at + 1, text.data() + text.size(), host);
-                sides.emplace(describer_.host_name(host), open);
-            }
-        }
+        const auto sides = sides_of_fault(log_, fault_);
         for (const auto& [one, side] : sides) {
             for (const auto& [other, other_side] : sides) {
                 if (side != other_side) separated_.emplace(one, other);

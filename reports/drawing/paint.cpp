@@ -13,32 +13,6 @@
 
 namespace assize::reports {
 
-namespace {
-
-// Returns a function that tells which side of a network partition a lane is on. The sides are
-// parsed from the fault's text, such as "partition {broker-1} | {broker-2 broker-3}", and are
-// numbered from 1. The function returns 0 for a lane that the text does not name.
-auto sides_of(const Timeline& timeline, const Timeline::Band& band) {
-    std::map<std::string, int, std::less<>> sides;
-    int side = 0;
-    std::string name;
-    for (const char each : band.text) {
-        if (each == '{') ++side;
-        const bool ends = each == '{' || each == '}' || each == ' ' || each == '|';
-        if (!ends) {
-            name += each;
-            continue;
-        }
-        if (!name.empty() && side > 0) sides.emplace(name, side);
-        name.clear();
-    }
-    return [&timeline, sides](std::size_t lane) {
-        return sim::value_or(sides, timeline.lanes[lane].process, 0);
-    };
-}
-
-}  // namespace
-
 Shape text_at(Point at, Align align, Text text, Tag tag) {
     const std::int32_t width = width_of(text);
     const std::int32_t left = align == Align::kLeft    ? at.x
@@ -171,7 +145,9 @@ void Painter::bands() {
 void Painter::walls() {
     for (const Timeline::Band& band : timeline_.bands) {
         if (band.kind != Timeline::MarkKind::kNetworkFault) continue;
-        const auto side_of = sides_of(timeline_, band);
+        const auto side_of = [&](std::size_t lane) {
+            return sim::value_or(band.sides, timeline_.lanes[lane].process, std::size_t{0});
+        };
         for (std::size_t at = 1; at < band.lanes.size(); ++at) {
             const std::size_t left = band.lanes[at - 1];
             const std::size_t right = band.lanes[at];

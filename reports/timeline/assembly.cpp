@@ -120,7 +120,7 @@ Timeline Assembly::assemble() {
     timeline_.states = lane_states(sources_, timeline_.lanes, last_of_row_);
     timeline_.bands = bands_of(sources_.log, sources_.describer, timeline_.lanes, last_of_row_);
     timeline_.periods = periods_of(sources_, timeline_.lanes, last_of_row_);
-    name_periods(timeline_);
+    name_periods(timeline_, sources_.log);
     timeline_.breaks =
         breaks_of(sources_.log, sources_.messages, selection_.begin, shown_, last_of_row_);
     return std::move(timeline_);

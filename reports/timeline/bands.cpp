@@ -61,7 +61,8 @@ std::vector<Timeline::Band> bands_of(const EventLog& log, const Describer& descr
             .lanes = {},
             .kind = by_plan ? mark_of_fault(log, fault.began) : Timeline::MarkKind::kNetworkFault,
             .text = describer.line(fault.began),
-            .began = log[fault.began].id};
+            .began = log[fault.began].id,
+            .sides = sides_of_fault(log, fault.began)};
         if (band.from >= band.to) continue;
         for (const std::string_view target : targets_of(log, fault.began)) {
             if (const auto lane = find_lane(lanes, target)) band.lanes.push_back(*lane);

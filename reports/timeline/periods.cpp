@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "model/facts.h"
 #include "reports/timeline/lane_names.h"
 #include "reports/timeline/lanes.h"
 #include "sim/stable_sort.h"
@@ -32,9 +33,11 @@ Timeline::MarkKind mark_of(PeriodKind kind) {
 // Returns true if the label `mark` only repeats what the start of `period` already shows. For
 // example, the label of an assignment repeats the start of the period in which the consumer owns
 // the partition. The label of a revocation is never redundant.
-bool says_less(const Timeline::Mark& mark, const Timeline::Period& period) {
+bool says_less(const Timeline::Mark& mark, const Timeline::Period& period, const EventLog& log) {
     if (mark.kind != mark_of(period.kind)) return false;
-    return period.kind != PeriodKind::kPartitions || mark.text.starts_with(kHas);
+    const auto event = log.find(mark.event);
+    return period.kind != PeriodKind::kPartitions ||
+           (event && log.is<model::PartitionAssigned>(*event));
 }
 
 }  // namespace
@@ -118,10 +121,10 @@ std::string lane_of(const TransactionHistory::Period& period) {
 // --- Names.
 
 std::string text_below_head(const Timeline::Period& period) {
-    return period.text.starts_with(kHas) ? period.text.substr(kHas.size()) : period.text;
+    return period.kind == PeriodKind::kPartitions ? period.text.substr(kHas.size()) : period.text;
 }
 
-void name_periods(Timeline& timeline) {
+void name_periods(Timeline& timeline, const EventLog& log) {
     for (const Timeline::Period& period : timeline.periods) {
         if (period.from == 0 && period.began < timeline.rows.front().event) {
             // Only one period is named below the lane's heading. If a consumer both owns partitions
@@ -140,7 +143,7 @@ void name_periods(Timeline& timeline) {
                                       .kind = mark_of(period.kind),
                                       .text = period.text,
                                       .event = period.began});
-        } else if (says_less(*mark, period)) {
+        } else if (says_less(*mark, period, log)) {
             mark->text = period.text;
         }
     }

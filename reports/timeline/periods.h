@@ -30,6 +30,6 @@ std::string text_below_head(const Timeline::Period& period);
 /// Labels the periods. Each group or consumer period gets a mark in the row where it starts. A
 /// period that started before the timeline is named in Lane::first instead. Finally, all marks are
 /// sorted.
-void name_periods(Timeline& timeline);
+void name_periods(Timeline& timeline, const EventLog& log);
 
 }  // namespace assize::reports

@@ -3,6 +3,8 @@
 #include <algorithm>
 
 #include "model/facts.h"
+#include "reports/words/fault_forms.h"
+#include "sim/containers.h"
 #include "sim/facts.h"
 #include "sim/stable_sort.h"
 
@@ -77,6 +79,16 @@ void join(RowParts& row, const Shown& shown) {
                      [](const Shown* a, const Shown* b) { return a->weight > b->weight; });
 }
 
+std::vector<std::string_view> items_in(std::string_view list, char separator) {
+    std::vector<std::string_view> items;
+    while (!list.empty()) {
+        const std::size_t end = std::min(list.find(separator), list.size());
+        items.push_back(list.substr(0, end));
+        list.remove_prefix(std::min(end + 1, list.size()));
+    }
+    return items;
+}
+
 }  // namespace
 
 std::size_t RowParts::last() const {
@@ -119,14 +131,26 @@ bool is_fault_of_plan(const EventLog& log, std::size_t index) {
 }
 
 std::vector<std::string_view> targets_of(const EventLog& log, std::size_t index) {
-    std::vector<std::string_view> targets;
-    std::string_view left = log.text(index, &model::FaultBegan::targets).value_or("");
-    while (!left.empty()) {
-        const std::size_t end = std::min(left.find(' '), left.size());
-        if (end > 0) targets.push_back(left.substr(0, end));
-        left.remove_prefix(std::min(end + 1, left.size()));
+    return items_in(log.text(index, &model::FaultBegan::targets).value_or(""), ' ');
+}
+
+std::map<std::string, std::size_t> sides_of_fault(const EventLog& log, std::size_t index) {
+    using enum model::FaultForm;
+    constexpr model::FaultForm kWithSides[] = {
+        kCut, kOneWayCut, kPartition, kSplit, kSlowLink, kStall, kCorrupt, kDns, kIdleTimeout};
+    std::map<std::string, std::size_t> sides;
+    if (!sim::contains(kWithSides,
+                       words_of_form(log.text(index, &model::FaultBegan::form).value_or("")).form))
+        return sides;
+    // Each argument but the third lists the processes of one side.
+    const auto arguments =
+        items_in(log.text(index, &model::FaultBegan::arguments).value_or(""), '\t');
+    for (std::size_t side = 1; side <= arguments.size(); ++side) {
+        if (side == 3) continue;
+        for (const std::string_view name : items_in(arguments[side - 1], ' '))
+            sides.emplace(name, side);
     }
-    return targets;
+    return sides;
 }
 
 }  // namespace assize::reports

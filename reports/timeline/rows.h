@@ -1,6 +1,8 @@
 #pragma once
 
 #include <cstddef>
+#include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -32,6 +34,9 @@ std::vector<RowParts> join_rows(const EventLog& log, const LaneNames& lanes,
 Timeline::MarkKind mark_of_fault(const EventLog& log, std::size_t index);
 /// Returns the target processes of a fault_began or fault_ended event.
 std::vector<std::string_view> targets_of(const EventLog& log, std::size_t index);
+/// Returns the side of each process in a fault_began event of the network. No side has the number
+/// 0.
+std::map<std::string, std::size_t> sides_of_fault(const EventLog& log, std::size_t index);
 bool is_fault_of_plan(const EventLog& log, std::size_t index);
 
 }  // namespace assize::reports

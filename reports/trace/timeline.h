@@ -2,6 +2,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -164,6 +165,7 @@ struct Timeline {
         MarkKind kind;
         std::string text;  // "partition {broker-1} | {broker-2 broker-3}"
         sim::EventId began;
+        std::map<std::string, std::size_t> sides = {};  // By process, counted from 1.
     };
 
     /// A period in the history of a group, a consumer, a transaction or a broker, drawn beside the

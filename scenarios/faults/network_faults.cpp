@@ -119,6 +119,8 @@ EffectResult make_effect(const fault::Partition& partition, const FaultTools& to
                              described(further.empty() ? FaultForm::kPartition : FaultForm::kSplit,
                                        in_words(sides.at(0)), in_words(sides.at(1)), further),
                              one_rule<sim::Partition>(groups));
+    for (std::size_t i = 2; i < sides.size(); ++i)
+        effect.what.arguments.push_back(in_words(sides[i]));
     effect.sides = std::move(sides);
     return effect;
 }

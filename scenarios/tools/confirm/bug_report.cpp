@@ -9,6 +9,7 @@
 
 #include "reports/story/fault_words.h"
 #include "reports/story/step_words.h"
+#include "reports/timeline/rows.h"
 #include "reports/words/sentences.h"
 #include "scenarios/faults/triggers/event_trigger.h"
 #include "scenarios/format/plan_file.h"
@@ -202,21 +203,22 @@ void AttemptReport::add_log_lines(reports::Document& page) const {
     if (!violation_ || steps_.empty()) return;
     LogInterest interest{.steps_ms = {clock_.ms_of(
                              std::min(events_.origin_ns, events_.time(steps_.front().event)))}};
-    // A stall has no step of its own until the run ends, so the summary is searched too.
-    std::string told = violation_->summary;
+    // A stall has no step of its own until the run ends, so its group is added here.
+    std::set<std::string> named{violation_->group};
     for (const Step& step : steps_) {
         interest.steps_ms.push_back(clock_.ms_of(events_.time(step.event)));
-        told += " " + step.sentence;
+        named.emplace(events_.log.process_of(step.event));
+        named.insert(events_.text(step.event, "group"));
+        for (const std::string_view each : reports::targets_of(events_.log, step.event))
+            named.emplace(each);
     }
     const Scenario scenario = as_scenario(plan_);
     for (const std::string& client : format::names_of_clients(scenario)) {
-        if (told.find(client) != std::string::npos) interest.clients.insert(client);
+        if (named.contains(client)) interest.clients.insert(client);
     }
     for (const std::string& group : format::names_of_groups(scenario)) {
         const std::vector<std::string> members = names_of_members(plan_, group);
-        const auto is_told = [&](const std::string& name) {
-            return told.find(name) != std::string::npos;
-        };
+        const auto is_told = [&](const std::string& name) { return named.contains(name); };
         if (!is_told(group) && std::ranges::none_of(members, is_told)) continue;
         interest.names.insert(group);
         interest.clients.insert(members.begin(), members.end());

@@ -42,7 +42,7 @@ if(NOT TARGET yaml-cpp::yaml-cpp)  # The target has had this name since version 
   add_library(yaml-cpp::yaml-cpp ALIAS yaml-cpp)
 endif()
 
-# Reads a live cluster for `assize audit`, and is the real client of `assize bench serve`.
+# Reads a live cluster for `assize audit`, and is the real client of `./assize bench serve`.
 find_package(rdkafka REQUIRED)
 assize_record_dependency("librdkafka" "" "")
 

@@ -71,7 +71,7 @@ jobs:
         with:
           path: parts
       - run: >
-          assize merge parts/part-* --out out/merged --junit out/hunt.xml
+          assize hunt --merge parts/part-* --out out/merged --junit out/hunt.xml
           --summary "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: always()

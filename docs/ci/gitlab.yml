@@ -100,4 +100,4 @@ report:
     - if: $CI_PIPELINE_SOURCE == "schedule"
       when: always
   script:
-    - assize merge out/part-* --out out/merged --junit out/hunt.xml --summary out/summary.md
+    - assize hunt --merge out/part-* --out out/merged --junit out/hunt.xml --summary out/summary.md

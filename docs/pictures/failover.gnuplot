@@ -1,5 +1,5 @@
 # Draws failover.svg: gnuplot failover.gnuplot
-# The figures are those of `assize bench cluster`, in virtual ms since the crash of the controller.
+# The figures are those of `./assize bench cluster`, in virtual ms since the crash of the controller.
 $times << END
 # partitions  KRaft: elected active led   ZooKeeper: elected active led
 100   3041 3049 13201  13104 13162 13240

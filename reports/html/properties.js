@@ -65,7 +65,7 @@ function showReproduction(run) {
     commands.push(["Replay exactly this plan, and verify the trace", `assize replay ${folder}`]);
   }
   if (run.folder) {
-    commands.push(["See one event", `assize show ${folder} ${run.story[0]?.id ?? 1}`],
+    commands.push(["See one event", `assize log ${folder} --event ${run.story[0]?.id ?? 1}`],
                   ["Draw the timeline", `assize timeline ${folder} -o timeline.svg`]);
   }
   const section = byId("reproduction");

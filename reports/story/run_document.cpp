@@ -50,7 +50,7 @@ void add_evidence(Document& document, const RunSummary& run, const Story& story)
     for (std::size_t i = 0; i < story.steps.size(); ++i) {
         if (story.steps[i].events.empty()) continue;
         document.code(fmt::format("Step {}", i + 1),
-                      fmt::format("assize show {} {}", for_shell(run.folder),
+                      fmt::format("assize log {} --event {}", for_shell(run.folder),
                                   story.steps[i].events.front().value()));
     }
 }

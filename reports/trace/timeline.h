@@ -49,7 +49,7 @@ struct Timeline {
     /// A moment of the run, with one or more events.
     struct Row {
         sim::Instant at;
-        sim::EventId event;            // The main event, for `assize show`.
+        sim::EventId event;            // The main event, for `assize log --event`.
         std::optional<int> step = {};  // The witness step number, starting at 1.
         /// The text that is written in the margin, to the right of the lanes.
         std::string note = {};

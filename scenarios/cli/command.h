@@ -3,6 +3,7 @@
 #include <CLI/CLI.hpp>
 #include <functional>
 #include <memory>
+#include <set>
 #include <string>
 #include <type_traits>
 
@@ -11,6 +12,9 @@
 #include "scenarios/run/exit_code.h"
 
 namespace assize::scenarios {
+
+/// The group of the options that only our own tests need. The help does not show this group.
+inline constexpr const char* kHiddenOptions = "";
 
 /// One command of the program, such as `run`. Each file in commands/ defines one command.
 struct Command {
@@ -51,6 +55,15 @@ struct Command {
 
     CLI::Option* flag(const char* names, bool& value, const char* meaning) {
         return parser->add_flag(names, value, meaning);
+    }
+
+    /// Makes `option` exclude all options that were added so far, except those in `allowed`.
+    void exclude_others(CLI::Option* option, const std::set<std::string>& allowed) {
+        for (CLI::Option* other : parser->get_options()) {
+            if (other != option && !other->get_positional() && other != parser->get_help_ptr() &&
+                !allowed.contains(other->get_name()))
+                option->excludes(other);
+        }
     }
 
     /// Sets the text at the end of the help.

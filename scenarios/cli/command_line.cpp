@@ -32,6 +32,24 @@ constexpr const char* kHowToStart = R"(Examples to start with:
 
 Each command has its own options: assize COMMAND --help)";
 
+constexpr std::pair<const char*, const char*> kAbsentCommands[] = {
+    {"test", "the tests are run by the wrapper: ./assize test"},
+    {"package", "the packages are built by the wrapper: ./assize package"},
+    {"bench", "the benchmarks are run by the wrapper: ./assize bench"},
+    {"why",
+     "`why` was removed; `assize run` names the faults that an effect needs, and `assize shrink` "
+     "finds their possible times"},
+    {"diff", "`diff` was removed; `assize replay` names the first difference from a saved run"},
+    {"show", "`show` was removed; use `assize log RUN --event ID`"},
+    {"merge", "`merge` was removed; use `assize hunt --merge SHARD...`"},
+    {"schema", "`schema` was removed; use `assize list schema`"},
+};
+
+constexpr std::pair<const char*, const char*> kRenamedOptions[] = {{"--seconds", "--budget"},
+                                                                   {"--attempts", "--runs"},
+                                                                   {"--output", "--out"},
+                                                                   {"--slice", "--about"}};
+
 /// Keeps the help within 100 columns, and lists the commands before the options.
 class HelpFormatter final : public CLI::Formatter {
 public:
@@ -42,6 +60,12 @@ public:
         if (!app->get_footer().empty()) text += "\n" + app->get_footer();
         return text.erase(text.find_last_not_of('\n') + 1) + "\n";
     }
+    /// Leaves out the list of the options that this one excludes.
+    std::string make_option_opts(const CLI::Option* option) const override {
+        const std::string text = Formatter::make_option_opts(option);
+        return text.substr(0, text.find(" " + get_label("Excludes")));
+    }
+
     std::string make_option_desc(const CLI::Option* option) const override {
         return wrapped(option->get_description(), "\n");
     }
@@ -117,6 +141,10 @@ std::string unknown_option(const CLI::App& line, const std::string& argument) {
         std::ranges::copy(option_names(*command), std::back_inserter(known));
         of_what = " of " + command->get_name();
     }
+    for (const auto& [old, now] : kRenamedOptions) {
+        if (name == old && sim::contains(known, now))
+            return fmt::format("{} was removed; use {}", old, now);
+    }
     return fmt::format("unknown option '{}'{}{}", name, of_what, did_you_mean(name, known));
 }
 
@@ -127,13 +155,9 @@ std::string unknown_argument(const CLI::App& line, const std::string& argument) 
         return fmt::format("{} takes no argument '{}'{}", name, argument,
                            name == "serve" ? "; write -- before your command" : "");
     }
-    if (argument == "test") return "the tests are run by the wrapper: ./assize test";
-    if (argument == "package") return "the packages are built by the wrapper: ./assize package";
-    if (argument == "why")
-        return "`why` was removed; `assize run` names the faults that an effect needs, and `assize "
-               "shrink` finds their possible times";
-    if (argument == "diff")
-        return "`diff` was removed; `assize replay` names the first difference from a saved run";
+    for (const auto& [name, message] : kAbsentCommands) {
+        if (argument == name) return message;
+    }
     return unknown_word("command", argument, command_names(line));
 }
 

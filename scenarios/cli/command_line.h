@@ -11,7 +11,6 @@ struct Command;
 using AddCommand = void(Command& command);
 
 AddCommand add_audit;
-AddCommand add_bench;
 AddCommand add_check;
 AddCommand add_confirm;
 AddCommand add_corpus;
@@ -21,14 +20,11 @@ AddCommand add_hunt;
 AddCommand add_init;
 AddCommand add_list;
 AddCommand add_log;
-AddCommand add_merge;
 AddCommand add_replay;
 AddCommand add_run;
 /// A variant of add_run that can only simulate. It rejects --on, which selects a real Kafka.
 AddCommand add_run_on_model;
-AddCommand add_schema;
 AddCommand add_serve;
-AddCommand add_show;
 AddCommand add_shrink;
 AddCommand add_sweep;
 AddCommand add_timeline;

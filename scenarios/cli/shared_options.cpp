@@ -8,13 +8,8 @@
 #include "sim/numbers.h"
 
 namespace assize::scenarios {
-namespace {
-
-/// Adds an option whose value is parsed and stored by `take`. If `take` returns false, the value is
-/// rejected with an error message that includes `expected`.
-template <class Take>
 void add_limit(Command& command, const std::string& name, const char* type, const char* expected,
-               Take take, const char* meaning) {
+               const std::function<bool(const std::string&)>& take, const char* meaning) {
     const auto take_or_refuse = [=](const std::string& text) {
         if (take(text)) return;
         throw CLI::ValidationError(fmt::format("{} is '{}'; expected {}", name, text, expected));
@@ -22,8 +17,6 @@ void add_limit(Command& command, const std::string& name, const char* type, cons
     command.parser->add_option_function<std::string>(name, take_or_refuse, meaning)
         ->type_name(type);
 }
-
-}  // namespace
 
 void add_set(Command& command, std::vector<std::string>& settings) {
     command
@@ -79,8 +72,10 @@ void add_caveat_policy(Command& command, checkers::CaveatPolicy& policy) {
 }
 
 void add_all_probes(Command& command, bool& all_probes) {
-    command.flag("--all-probes", all_probes,
-                 "Also fail if there is a coverage probe that no run reached");
+    command
+        .flag("--all-probes", all_probes,
+              "Also fail if there is a coverage probe that no run reached")
+        ->group(kHiddenOptions);
 }
 
 void add_limits(Command& command, Limits& limits) {

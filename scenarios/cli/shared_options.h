@@ -3,6 +3,7 @@
 // These functions add options that several commands share. The variable that receives the value of
 // an option must live as long as the command.
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -12,6 +13,11 @@
 #include "scenarios/tools/run/load_plan.h"
 
 namespace assize::scenarios {
+
+/// Adds an option whose value is parsed and stored by `take`. If `take` returns false, the value is
+/// rejected with an error message that includes `expected`.
+void add_limit(Command& command, const std::string& name, const char* type, const char* expected,
+               const std::function<bool(const std::string&)>& take, const char* meaning);
 
 /// Adds --set.
 void add_set(Command& command, std::vector<std::string>& settings);

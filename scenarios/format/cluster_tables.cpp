@@ -456,13 +456,13 @@ Fields<ClusterScenario> fields_of(TableOf<ClusterScenario>) {
             "logs", "data on each broker that is not simulated, but slows its stop and start"),
         field<&C::orchestrator, StructCodec<OrchestratorPlan>>(
             "orchestrator", "the system that stops and restarts nodes, such as Kubernetes"),
-        rare_field<&C::first_producer_epoch, NumberCodec<std::int16_t, 0, 32766>>(
-            "first_producer_epoch", "of each transactional id; default: 0"),
-        rare_field<&C::refuses_early_fetches, FlagCodec>(
+        hidden_field(rare_field<&C::first_producer_epoch, NumberCodec<std::int16_t, 0, 32766>>(
+            "first_producer_epoch", "of each transactional id; default: 0")),
+        hidden_field(rare_field<&C::refuses_early_fetches, FlagCodec>(
             "refuses_early_fetches",
-            "true: a broker that is becoming the leader refuses fetches; default: they wait"),
-        rare_field<&C::places_in_order, FlagCodec>(
-            "places_in_order", "true: replicas are placed without Kafka's shuffle"),
+            "true: a broker that is becoming the leader refuses fetches; default: they wait")),
+        hidden_field(rare_field<&C::places_in_order, FlagCodec>(
+            "places_in_order", "true: replicas are placed without Kafka's shuffle")),
         Field<C>{.name = "nodes",
                  .documentation = "settings of single nodes, by name",
                  .read = read_nodes,

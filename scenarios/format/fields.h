@@ -31,6 +31,8 @@ struct Field {
     /// if the member is empty, or if the member has the same value in `base`. `base` may be null.
     std::optional<Value> (*write)(const S& from, const S* base);
     Table (*schema)(Language language);
+    /// True for a switch of our own tests. It is read, but is not offered for scenarios.
+    bool is_hidden = false;
 };
 
 template <class S>
@@ -119,10 +121,23 @@ constexpr auto field(std::string_view name, std::string_view documentation, In i
 }
 
 template <class S>
+Field<S> hidden_field(Field<S> field) {
+    field.is_hidden = true;
+    return field;
+}
+
+/// Returns true if the schema and the error messages list the key.
+template <class S>
+bool is_offered(const Field<S>& field, Language language) {
+    return field_detail::is_allowed_in(field.in, language) &&
+           (!field.is_hidden || language == Language::kPlan);
+}
+
+template <class S>
 std::vector<std::string> names_of_fields(Language language) {
     std::vector<std::string> names;
     for (const Field<S>& each : fields<S>()) {
-        if (field_detail::is_allowed_in(each.in, language)) names.emplace_back(each.name);
+        if (is_offered(each, language)) names.emplace_back(each.name);
     }
     return names;
 }
@@ -182,7 +197,7 @@ Table schema_of_fields(Language language) {
     Table properties;
     Array required;
     for (const Field<S>& each : fields<S>()) {
-        if (!field_detail::is_allowed_in(each.in, language)) continue;
+        if (!is_offered(each, language)) continue;
         Table schema;
         schema.add("description", Value::of(each.documentation));
         for (Entry& entry : each.schema(language).entries) schema.entries.push_back(entry);

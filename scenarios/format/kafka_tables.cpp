@@ -86,8 +86,8 @@ Fields<ShareConsumerPlan> fields_of(TableOf<ShareConsumerPlan>) {
             "config", "Kafka's keys of consumers"),
         field<&C::group_config, MapCodec<ScalarCodec, validate_key_of_group>>(
             "group_config", "Kafka's keys of groups, such as share.auto.offset.reset"),
-        field<&C::defect, WordCodec<C::Defect, kDefectWords>>(
-            "defect", "a planted defect of the driver, to test the checks"),
+        hidden_field(field<&C::defect, WordCodec<C::Defect, kDefectWords>>(
+            "defect", "a planted defect of the driver, to test the checks")),
     };
 }
 

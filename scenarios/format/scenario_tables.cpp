@@ -304,10 +304,10 @@ Fields<Scenario> fields_of(TableOf<Scenario>) {
         field<&S::reseed, ExplicitCodec<ReseedPlan>>(
             "reseed", "other random numbers from a time on: the events before it stay the same",
             In::kPlans),
-        field<&S::bug, EnumCodec<model::PlantedBug, bug_names>>(
+        hidden_field(field<&S::bug, EnumCodec<model::PlantedBug, bug_names>>(
             "variant",
             "the bug that is planted in the cluster, unless --bug says another: assize list "
-            "variants"),
+            "variants")),
         field<&S::real_clients, WordCodec<RealClientsRole, kRealClientsWords>>(
             "real_clients",
             "set by assize serve: real clients run instead of those of the file, or beside them; "

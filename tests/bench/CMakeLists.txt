@@ -1,11 +1,11 @@
-# A program for `assize bench`, so that `assize` itself does not link the benchmark library.
+# A program for `./assize bench`, so that `assize` itself does not link the benchmark library.
 assize_executable(assize-bench)
 assize_unit(assize-bench benchmarks HOT .)
 target_compile_options(assize-bench PRIVATE $<$<CONFIG:Release>:-O3>) # As the kernel.
 target_link_libraries(assize-bench PRIVATE assize_cluster_world assize_legal_history
                                            assize_legal_run benchmark::benchmark rdkafka::rdkafka)
-install(TARGETS assize-bench DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")
 
+assize_script_test(bench_command SCRIPT run_test.py LABEL house)
 assize_script_test(museum SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:assize>
                    SLOW "Benchmark.*"
                         "Museum.test_a_plan_*")
@@ -14,15 +14,12 @@ assize_script_test(museum SCRIPT hunt_test.py LABEL cli ARGUMENTS $<TARGET_FILE:
 foreach(name fixture hunt scale virtual)
   set(script "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/assize-bench-${name}")
   configure_file(${name}.py "${script}" COPYONLY)
-  install(PROGRAMS "${script}" DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")
 endforeach()
 foreach(scenario hunt_exactly_once_pipeline.toml hunt_leader_crash.toml)
   configure_file(${scenario} "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/${scenario}" COPYONLY)
-  install(FILES ${scenario} DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize")
 endforeach()
 foreach(file Billing.java billing.go billing.py scenario.toml)
   configure_file(billing/${file} "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/billing/${file}" COPYONLY)
-  install(FILES billing/${file} DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize/billing")
 endforeach()
 set(package "${PROJECT_SOURCE_DIR}/scenarios/testing/python/assize")
 file(MAKE_DIRECTORY "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/python/assize")
@@ -30,4 +27,3 @@ assize_files(modules .py "${package}")
 foreach(module IN LISTS modules)
   configure_file("${module}" "${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/python/assize/" COPYONLY)
 endforeach()
-install(FILES ${modules} DESTINATION "${CMAKE_INSTALL_LIBEXECDIR}/assize/python/assize")

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""The part of `assize bench serve` that compares the pytest fixture with the start of a real Kafka.
+"""The part of `./assize bench serve` that compares the pytest fixture with a real Kafka's start.
 
     fixture.py PROGRAM      prints the figures as JSON; those of Kafka only if its jars are there
 

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`assize bench hunt`: the cost to find each bug of the museum (docs/hunt.md, docs/museum.md).
+"""`./assize bench hunt`: the cost to find each bug of the museum (docs/hunt.md, docs/museum.md).
 
 The museum is the planted bugs with a source. Each figure is measured from outside, on whole hunts.
 """
@@ -176,7 +176,7 @@ def kept_plan(assize: Assize, results: Results, bug: str, file: Path):
             return None
         found = assize.scratch / "found.toml"
         found.write_text(plan := finds.pop(0))
-        assize.call("shrink", found, "-j1", "--seconds=600", "--property", guarantee_of(plan),
+        assize.call("shrink", found, "-j1", "--budget=600s", "--property", guarantee_of(plan),
                     "-o", file)
     return file.read_text()
 
@@ -230,7 +230,7 @@ def print_speed(figures: dict):
 
 
 def main():
-    parser = argparse.ArgumentParser(prog="assize bench hunt", description=__doc__)
+    parser = argparse.ArgumentParser(prog="./assize bench hunt", description=__doc__)
     parser.error = lambda message: parser.exit(64, f"assize: {message}\n")
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--only", type=lambda text: text.split(","))

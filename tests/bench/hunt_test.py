@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Replays the plans of the museum, and runs parts of `assize bench hunt` with the real program.
+"""Replays the plans of the museum, and runs parts of `./assize bench hunt` with the real program.
 
     hunt_test.py PROGRAM
 """
@@ -16,7 +16,7 @@ import hunt
 PROGRAM = Path(sys.argv.pop(1)).resolve()
 DOCS = Path(__file__).resolve().parents[2] / "docs"
 EASY = "truncate_to_high_watermark"
-AGAIN = "run `assize bench hunt --only {} --page docs`"
+AGAIN = "run `./assize bench hunt --only {} --page docs`"
 
 
 class WithProgram(unittest.TestCase):

@@ -1,4 +1,4 @@
-// The benchmarks of `assize bench`, which starts this program.
+// The benchmarks of `./assize bench`, which starts this program.
 
 #include <fmt/format.h>
 
@@ -32,8 +32,7 @@ constexpr Benchmark kBenchmarks[]{
 }  // namespace
 
 std::string assize::bench::assize_program() {
-    const auto here = std::filesystem::read_symlink("/proc/self/exe").parent_path();
-    return here / (std::filesystem::exists(here / "assize") ? "assize" : "../../bin/assize");
+    return std::filesystem::read_symlink("/proc/self/exe").parent_path() / "assize";
 }
 
 int main(int argc, char** argv) {

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`assize bench scale`: the cost of long runs and large clusters (docs/performance.md).
+"""`./assize bench scale`: the cost of long runs and large clusters (docs/performance.md).
 
 Each figure is measured from outside, on whole commands, so that an earlier program can be measured
 in the same way. Times are CPU seconds unless a real client takes part.
@@ -181,7 +181,7 @@ def print_part(part: str, figures):
 
 
 def main():
-    parser = argparse.ArgumentParser(prog="assize bench scale", description=__doc__)
+    parser = argparse.ArgumentParser(prog="./assize bench scale", description=__doc__)
     parser.error = lambda message: parser.exit(64, f"assize: {message}\n")
     parser.add_argument("program", type=os.path.abspath)
     parser.add_argument("--before", type=os.path.abspath)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""`assize bench virtual`: the CPU time that a session timeout costs with --virtual-time.
+"""`./assize bench virtual`: the CPU time that a session timeout costs with --virtual-time.
 
 A consumer crashes, and its successor waits until the old session has timed out. The cost of 45 s is
 the difference between a session with a timeout of 51 s and one with Kafka's minimum of 6 s.
@@ -64,7 +64,7 @@ def measure(program: str, language: str) -> dict:
 
 
 def main():
-    parser = argparse.ArgumentParser(prog="assize bench virtual")
+    parser = argparse.ArgumentParser(prog="./assize bench virtual")
     parser.add_argument("program")
     parser.add_argument("--only", default=",".join(LANGUAGES))
     parser.add_argument("--json", action="store_true")

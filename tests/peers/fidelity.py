@@ -159,7 +159,7 @@ def compare_drawn(names: list, options, on_end) -> list:
 def confirm_all(names: list, options, on_end) -> list:
     on = ["--on", options.on] if options.on else []
     jobs = [Job(options.program, options.out / "findings" / name / "kafka.json",
-                ["confirm", name, *on, *clock_option(options), f"--attempts={options.attempts}",
+                ["confirm", name, *on, *clock_option(options), f"--runs={options.attempts}",
                  f"-j{options.jobs}"]) for name in names]
     run_all(jobs, options, 1, on_end)  # `assize confirm` runs its attempts side by side itself.
     return jobs

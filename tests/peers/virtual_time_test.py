@@ -125,7 +125,7 @@ class VirtualTimeTest(unittest.TestCase):
     def test_a_failure_is_shrunk_on_kafka(self):
         pause = '[[fault]]\nat = "3s"\npause = "broker-1"\nfor = "100ms"\n'
         folder = self.verdict(POWER_LOSS + pause)["folder"]
-        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--seconds=200",
+        shrunk = json.loads(self.assize("shrink", folder, "--strict", "--budget=200s",
                                         "--json").stdout)
         self.assertEqual(shrunk["faults"], [2, 1])
         self.assertIn('on = "kafka:4.4.0"', (self.folder / shrunk["plan"]).read_text())

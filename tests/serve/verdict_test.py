@@ -74,7 +74,7 @@ class Verdict(ServeTest):
         self.assertEqual((lost["status"], lost["promised"], lost["cases"]), ("violated", False, 3))
         self.assertIn("own", assize("timeline", server.run).stdout)
         self.assertIn("own/0", assize("log", server.run).stdout)
-        self.assertEqual(assize("show", server.run, lost["witness"][0]).returncode, 0)
+        self.assertEqual(assize("log", server.run, "--event", lost["witness"][0]).returncode, 0)
 
     def test_a_loss_is_found_although_the_client_deleted_the_topic(self):
         server = self.lose_three(1)

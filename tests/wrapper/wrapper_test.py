@@ -164,8 +164,11 @@ class Build(Tree):
         self.assertEqual(self.targets(), ["assize", "assize"])
 
     def test_the_benchmarks_are_built_when_they_are_called(self):
-        self.assert_ran(self.run_it("--json", "bench", "kernel"), said=SAYS_CONFIGURING,
-                        arguments="--json bench kernel")
+        script = self.tree / "tests/bench/run.py"
+        script.parent.mkdir()
+        script.write_text('#!/bin/sh\nprograms=$1; shift; exec "$programs/assize" "$@"\n')
+        script.chmod(0o755)
+        self.assert_ran(self.run_it("bench", "kernel"), said=SAYS_CONFIGURING, arguments="kernel")
         configure, build = self.calls()
         self.assertEqual(configure, CONFIGURES_TESTS)
         self.assertTrue(build.endswith("--target assize assize-bench"))

@@ -14,7 +14,7 @@ void add_confirm(Command& command) {
             "A run folder, a plan, a scenario, or the id of a known bug (see assize list caveats)")
         ->required();
     command
-        .option("--attempts", "N", options.attempts,
+        .option("--runs", "N", options.attempts,
                 "Try at most N seeds, until one shows the anomaly (default: 5)")
         ->check(CLI::Range(1, confirm::kAttemptsMost));
     command

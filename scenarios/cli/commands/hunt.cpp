@@ -5,6 +5,18 @@
 
 namespace assize::scenarios {
 
+namespace {
+
+void add_merging(Command& command, HuntSettings& options) {
+    CLI::Option* merge =
+        command.flag("--merge", options.merges,
+                     "Run nothing, and combine the results of shards in out/merged. The arguments "
+                     "are then their folders, such as out/hunt-1of4");
+    command.exclude_others(merge, {"--out", "--junit", "--all-probes"});
+}
+
+}  // namespace
+
 void add_hunt(Command& command) {
     auto& options =
         command.define("hunt", run_hunt, "Search for failures in many runs with random faults");
@@ -51,7 +63,8 @@ void add_hunt(Command& command) {
     command
         .option("--screen", "N", options.screen,
                 "Simulate N plans to choose the plan of each real run (default: 24)")
-        ->check(CLI::Range(1, 500));
+        ->check(CLI::Range(1, 500))
+        ->group(kHiddenOptions);
     command.flag("--compare", options.compare,
                  "Also fail if the model and the real processes behave differently");
     add_set(command, options.settings);
@@ -65,6 +78,7 @@ void add_hunt(Command& command) {
     add_strict(command, options.strict);
     add_caveat_policy(command, options.caveats);
     add_all_probes(command, options.all_probes);
+    add_merging(command, options);
 }
 
 }  // namespace assize::scenarios

@@ -6,11 +6,12 @@ namespace assize::scenarios {
 void add_log(Command& command) {
     auto& options = command.define("log", run_log, "List the events of a run, one per line");
     command.footer(
-        "Each line has the time in ms since the cluster started, the event's id, and its "
+        "Each line has the time in ms since the faults phase began, the event's id, and its "
         "process.\n\n"
         "Examples:\n"
         "  assize log out/latest --kind log_truncated,isr_committed\n"
-        "  assize log out/latest --about orders-0@41 --process broker-1");
+        "  assize log out/latest --about orders-0@41 --process broker-1\n"
+        "  assize log out/latest --event 38");
     command.required("run", "RUN", options.words, "The folder of a run, such as out/latest")
         ->option_text("RUN REQUIRED");
     command
@@ -29,6 +30,11 @@ void add_log(Command& command) {
     command.option("--to", "TIME", options.to, "Stop at this time");
     command.flag("--changed", options.changed,
                  "Show only the events that changed the state of a process");
+    CLI::Option* event = command.parser->add_option_function<std::string>(
+        "--event", [&options](const std::string& id) { options.event = id; },
+        "Show one event in detail, with its causes. Write its id without the #");
+    // A shell takes "#38" for a comment, and run_log() explains that.
+    command.exclude_others(event->expected(0, 1)->type_name("ID"), {});
 }
 
 }  // namespace assize::scenarios

@@ -1,4 +1,5 @@
 #include "scenarios/cli/shared_options.h"
+#include "scenarios/format/units.h"
 #include "scenarios/tools/hunt/shrink_command.h"
 
 namespace assize::scenarios {
@@ -13,10 +14,16 @@ void add_shrink(Command& command) {
     add_jobs(command, options.workers, "Parallel runs (default: one per core)");
     command.option("--property", "NAME", options.property,
                    "Keep the violation of this guarantee (default: the main violation)");
-    command
-        .option("--seconds", "N", options.seconds,
-                "Stop after N seconds (default: 60, or 1800 on a real Kafka)")
-        ->check(CLI::Range(1, 86'400));
+    add_limit(
+        command, "--budget", "TIME", "a duration from 1s to 24h",
+        [&options](const std::string& text) {
+            const std::int64_t seconds =
+                format::read_duration(text).value_or(sim::Duration::zero()) /
+                sim::Duration::seconds(1);
+            options.seconds = static_cast<int>(seconds);
+            return 1 <= seconds && seconds <= 86'400;
+        },
+        "Stop after this real time (default: 60s, or 30m on a real Kafka)");
     command.parser->add_flag_callback(
         "--strict",
         [&options] {

@@ -7,10 +7,10 @@ void add_timeline(Command& command) {
     auto& options = command.define("timeline", run_timeline,
                                    "Draw the timeline of a run, as text or as a picture");
     command.required("run", "RUN", options.run, "The folder of the run: out/latest");
-    command.repeatable("-o,--output", "FILE", options.outputs,
+    command.repeatable("-o,--out", "FILE", options.outputs,
                        "Output file (default: standard output): " + timeline_suffixes());
     command.repeatable(
-        "--slice", "WHAT", options.slices,
+        "--about", "WHAT", options.slices,
         "Show only events about orders-0, orders-0@41, producer-1/41 or /controller");
     command.option("--view", "VIEW", options.view,
                    "story (the default), messages (a message diagram), or causes (a graph)");
@@ -24,7 +24,7 @@ void add_timeline(Command& command) {
     command.flag("--ascii", options.text.ascii, "Use only ASCII characters in text");
     command.flag("--legend", options.text.legend, "Explain the symbols");
     command.footer(
-        "The options from --slice on, except --view, select the message diagram.\n"
+        "The options from --about on, except --view, select the message diagram.\n"
         "Example: assize timeline out/latest -o story.png");
     command.parser->callback([&options, parser = command.parser] {
         for (const CLI::Option* each : parser->get_options()) {

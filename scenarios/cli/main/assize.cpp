@@ -8,8 +8,8 @@ int main(int argc, char** argv) {
         argc, argv,
         {{"Run a scenario", {add_init, add_run, add_list, add_sweep}},
          {"Test your configuration or your application", {add_audit, add_serve, add_ctl}},
-         {"Search for failures", {add_hunt, add_shrink, add_corpus, add_merge}},
-         {"Understand a run", {add_timeline, add_replay, add_log, add_show}},
+         {"Search for failures", {add_hunt, add_shrink, add_corpus}},
+         {"Understand a run", {add_timeline, add_replay, add_log}},
          {"Check a real Kafka", {add_confirm, add_check}},
-         {"Other commands", {add_doctor, add_schema, add_bench}}});
+         {"Other commands", {add_doctor}}});
 }

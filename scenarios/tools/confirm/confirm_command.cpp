@@ -324,7 +324,7 @@ ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common)
     if (const auto found = find_real_parts(all, chosen, common); !found)
         return print_error(found.error());
     all.command =
-        fmt::format("assize confirm {}{}{} --on {}{} --attempts {}{}", for_shell(options.path),
+        fmt::format("assize confirm {}{}{} --on {}{} --runs {}{}", for_shell(options.path),
                     options.seed.empty() ? "" : " --seed " + options.seed,
                     set_options(*choice) + given_permission_options(), for_shell(all.on),
                     options.clients.empty() ? "" : " --clients " + for_shell(all.clients),

@@ -377,6 +377,7 @@ bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
 
 ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     settings.command = common.client_command;
+    if (settings.merges) return run_merge(std::move(settings), common);
     if (settings.is_real() && !settings.command.empty())
         return print_error(ExitCode::kUsage,
                            "--on, --clients and --compare do not work with -- COMMAND");
@@ -403,9 +404,13 @@ ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
     return print_error(ExitCode::kInternal, "rank 0 does not respond");
 }
 
-ExitCode run_merge(const MergeOptions& options, const CommonOptions& common) {
+ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
+    if (options.paths.empty() || !options.command.empty())
+        return print_error(ExitCode::kUsage,
+                           "--merge takes only the folders of shards, such as out/hunt-1of4");
+    if (options.out.empty()) options.out = "out/merged";
     std::optional<HuntResult> merged;
-    for (const std::string& path : options.parts) {
+    for (const std::string& path : options.paths) {
         auto part = read_part(path);
         if (!part) return print_error(part.error());
         if (merged && has_same_seeds(*merged, *part)) {

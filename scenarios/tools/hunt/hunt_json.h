@@ -8,7 +8,7 @@
 
 namespace assize::scenarios {
 
-/// The name of the result file in the folder of a hunt. `assize merge` reads this file.
+/// The name of the result file in the folder of a hunt. `assize hunt --merge` reads this file.
 inline constexpr const char* kHuntFile = "hunt.json";
 
 /// Returns the result as one JSON object. The format is described in docs/hunt.md#huntjson.

@@ -22,6 +22,7 @@ struct HuntSettings {
     std::string workers;
     std::string shard;
     std::string out;
+    bool merges = false;  // If true, `paths` are the folders of shards.
     std::string corpus;
     std::string new_to;
     std::string junit;

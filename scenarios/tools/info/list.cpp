@@ -16,6 +16,7 @@
 #include "scenarios/batch/observers/probes/probes.h"
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
+#include "scenarios/format/schema.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/fault.h"
 #include "scenarios/plan/suggest.h"
@@ -288,19 +289,26 @@ const ListKind kLists[] = {
 }  // namespace
 
 ExitCode run_list(const ListOptions& options, const CommonOptions& common) {
-    const auto& [what, group] = options;
-    const auto names = sim::collect<std::string>(kLists, &ListKind::name);
+    const auto& [what, group, of_plan] = options;
+    auto names = sim::collect<std::string>(kLists, &ListKind::name);
+    names.emplace_back("schema");
     if (what.empty()) {
         return print_error(ExitCode::kUsage,
                            fmt::format("name one of these lists: {}", fmt::join(names, ", ")));
     }
     const auto* list =
         std::ranges::find(kLists, what == "variants" ? "bugs" : what, &ListKind::name);
-    if (list == std::end(kLists))
+    if (list == std::end(kLists) && what != "schema")
         return print_error(ExitCode::kUsage, unknown_word("list", what, names));
     if (what != "scenarios" && !group.empty())
         return print_error(ExitCode::kUsage,
                            fmt::format("list {} takes no argument '{}'", what, group));
+    if (what == "schema") {
+        fmt::print("{}\n",
+                   json_schema(of_plan ? format::Language::kPlan : format::Language::kScenario));
+        return ExitCode::kHeld;
+    }
+    if (of_plan) return print_error(ExitCode::kUsage, "--plan works only with list schema");
     std::vector<std::string> groups;
     for (const auto& each : kScenarioGroups) groups.emplace_back(each.first);
     if (!group.empty() && !sim::contains(groups, group))

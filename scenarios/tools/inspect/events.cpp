@@ -265,6 +265,7 @@ ExitCode run_log(LogOptions options, const CommonOptions& common) {
                            "log needs exactly one run folder; separate several kinds or processes "
                            "with commas: assize log out/latest --process broker-1,broker-2");
     }
+    if (options.event) return show_event(runs.front(), *options.event, common);
     const sim::Instant zero = time_zero_of(runs.front());
     reports::EventFilter filter{
         .kinds = options.kinds, .processes = options.processes, .changed = options.changed};
@@ -281,21 +282,20 @@ ExitCode run_log(LogOptions options, const CommonOptions& common) {
     return print_log(*run, filter, common.json);
 }
 
-ExitCode run_show(const ShowOptions& options, const CommonOptions& common) {
-    const auto& [folder, event] = options;
-    if (!event) {
+ExitCode show_event(const std::string& folder, const std::string& event,
+                    const CommonOptions& common) {
+    if (event.empty()) {
         return print_error(
             ExitCode::kUsage,
             "the event is missing; write its id without #, which starts a comment in a "
-            "shell: assize show " +
-                for_shell(folder) + " 38");
+            "shell: assize log " +
+                for_shell(folder) + " --event 38");
     }
-    const auto id =
-        sim::parse_number<std::uint64_t>(event->substr(event->starts_with('#') ? 1 : 0));
+    const auto id = sim::parse_number<std::uint64_t>(event.substr(event.starts_with('#') ? 1 : 0));
     if (!id) {
         return print_error(
             ExitCode::kUsage,
-            fmt::format("'{}' is not the id of an event; use an id such as 38", *event));
+            fmt::format("'{}' is not the id of an event; use an id such as 38", event));
     }
     const auto run = read_saved_run(folder, {.events = {*id}});
     if (!run) return print_error(ExitCode::kBadInput, run.error());

@@ -26,19 +26,15 @@ struct LogOptions {
     std::string from;
     std::string to;
     bool changed = false;
+    std::optional<std::string> event;  // The id of one event, written as "38" or "#38".
 };
 
 /// Prints the events of a run that match the options, one per line.
 ExitCode run_log(LogOptions options, const CommonOptions& common);
 
-/// The options of `assize show`.
-struct ShowOptions {
-    std::string run;
-    std::optional<std::string> event;  // The id of the event, written as "38" or "#38".
-};
-
-/// Prints one event in detail, with its causes and its neighbours.
-ExitCode run_show(const ShowOptions& options, const CommonOptions& common);
+/// Prints one event of a run folder in detail, with its causes and its neighbours.
+ExitCode show_event(const std::string& folder, const std::string& event,
+                    const CommonOptions& common);
 
 /// Returns an event in the JSON format of the trace file. The additional members "who" and "line"
 /// contain the description that reports use.

@@ -142,7 +142,7 @@ std::optional<std::string> take_slices(const std::vector<std::string>& texts,
         const auto slice = slice_in(text);
         if (!slice) {
             return fmt::format(
-                "--slice is '{}'; use a value such as orders-0, orders-0@41, orders-0@41..43, or "
+                "--about is '{}'; use a value such as orders-0, orders-0@41, orders-0@41..43, or "
                 "producer-1/41",
                 text);
         }
@@ -160,7 +160,7 @@ std::optional<std::string> check_outputs(const std::vector<std::string>& outputs
     return std::nullopt;
 }
 
-// Returns an error if a --slice option names a partition or producer that appears in no event of
+// Returns an error if an --about option names a partition or producer that appears in no event of
 // the run.
 std::optional<std::string> check_slices(const std::vector<SubjectRange>& slices,
                                         const reports::EventLog& log) {
@@ -234,7 +234,7 @@ ExitCode tell(const TimelineRequest& request, const SavedRun& run,
 
 /// Returns an error message if the options do not apply to a view that consists of one picture.
 std::optional<std::string> check_picture_view(const TimelineRequest& request) {
-    for (const std::string option : {"--slice", "--property", "--from", "--to", "--all", "--rows",
+    for (const std::string option : {"--about", "--property", "--from", "--to", "--all", "--rows",
                                      "--width", "--ascii", "--legend"}) {
         if (option == "--property" && request.view == "story") continue;
         if (request.given.contains(option))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Opens hunt.html in a browser. `assize merge` makes the pages of results that are written here.
+"""Opens hunt.html in a browser. `assize hunt --merge` makes the pages of made-up results.
 
     hunt_page_test.py PROGRAM
 """
@@ -46,7 +46,8 @@ class HuntPage(unittest.TestCase):
             part = self.result["parts"][0] | {"shard": index, "shards": len(changes)}
             result = self.result | passed | {"parts": [part]} | each
             (self.folder / f"{index}.json").write_text(json.dumps(result))
-        report = self.assize("merge", "-v", *(f"{index}.json" for index in range(len(changes))))
+        report = self.assize("hunt", "--merge", "-v",
+                             *(f"{index}.json" for index in range(len(changes))))
         self.open(report)
         return " ".join(report.split())
 

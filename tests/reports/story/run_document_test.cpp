@@ -93,7 +93,7 @@ TEST(RunDocument, an_incomplete_run_does_not_claim_that_no_setting_helps) {
 TEST(RunDocument, details_are_only_shown_on_request) {
     const std::string details =
         output_of(losing_run(), losing_events(), {.level = Document::Level::kDetail});
-    for (const char* each : {"9c1f04e2a77b0d15", "assize show out/rolling_crash-41 38",
+    for (const char* each : {"9c1f04e2a77b0d15", "assize log out/rolling_crash-41 --event 38",
                              "2 guarantees held", "reader-1", "3 brokers, 3 controllers"}) {
         EXPECT_THAT(details, HasSubstr(each));
         EXPECT_THAT(output_of(losing_run()), Not(HasSubstr(each)));

@@ -184,7 +184,7 @@ class Runs(WithProgram):
         self.write_example(BUG, "bug.toml")
         self.assize("run bug.toml", VIOLATED)
         self.assize(f"shrink out/latest --allow {BUG}", NOTHING_RAN)
-        shrunk = self.json("shrink out/latest --seconds 3 -j 1", HELD)
+        shrunk = self.json("shrink out/latest --budget 3s -j 1", HELD)
         self.assertEqual(shrunk["caveat"], BUG)
         self.assertIn(BUG, caveats_in(self.json(f"run {shrunk['plan']}", VIOLATED)))
 
@@ -202,7 +202,7 @@ class Hunts(WithProgram):
         self.assertIn(f'name="caveat.{BUG}" value="2"', (self.folder / "hunt.xml").read_text())
         for part in (1, 2):
             self.assize(f"{self.HUNT} --shard {part}/2 --out part{part}", HELD)
-        merged = self.json("merge part1 part2", HELD)
+        merged = self.json("hunt --merge part1 part2", HELD)
         self.assertEqual([merged[key] for key in
                           ("caveats", "caveat_seeds", "runs_with_unscoped_caveat", "kinds")],
                          [{BUG: 2}, {BUG: 1}, 0, []])

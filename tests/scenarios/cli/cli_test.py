@@ -8,7 +8,6 @@ import contextlib
 import json
 import os
 import re
-import shutil
 import stat
 import subprocess
 import sys
@@ -80,32 +79,47 @@ class CommandLine(unittest.TestCase):
         self.assert_refused(["doctor", "--jsno"],
                             "unknown option '--jsno' of doctor (did you mean --json?)")
         self.assert_refused(["--versoin"], "unknown option '--versoin' (did you mean --version?)")
-        self.assert_refused(
-            ["bench", "krenel"],
-            "unknown benchmark 'krenel' (did you mean kernel?); "
-            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale, "
-            "proxy, kafka, virtual")
 
     def test_a_word_unlike_any_other_is_refused(self):
         self.assert_refused(["launch"],
                             f"unknown command 'launch'; the commands are {self.commands()}")
         self.assert_refused([""], f"unknown command ''; the commands are {self.commands()}")
         self.assert_refused(["doctor", "-x"], "unknown option '-x' of doctor")
-        self.assert_refused(
-            ["bench", "x"],
-            "unknown benchmark 'x'; "
-            "the benchmarks are kernel, cluster, checkers, timeline, hunt, serve, audit, scale, "
-            "proxy, kafka, virtual")
 
     def test_too_little_or_too_much_is_refused(self):
         self.assert_refused(
             [], "a command is missing; try `assize run leader_crash`, or see `assize --help`")
         self.assert_refused(["doctor", "nurse"], "doctor takes no argument 'nurse'")
-        self.assert_refused(["bench", "kernel", "more"], "bench takes no argument 'more'")
-        self.assert_refused(["bench", "--out"], "--out: 1 required FILE missing")
+        self.assert_refused(["hunt", "--out"], "--out: 1 required DIR missing")
+
+    def test_there_are_sixteen_commands(self):
+        self.assertEqual(self.commands().replace(",", ""),
+                         "init run list sweep audit serve ctl hunt shrink corpus timeline replay "
+                         "log confirm check doctor")
+
+    def test_a_removed_name_or_a_wrong_combination_is_explained(self):
+        for line, words in (("show x 1", "log RUN --event"), ("merge x", "hunt --merge"),
+                            ("schema", "list schema"), ("bench", "./assize bench"),
+                            ("shrink x --seconds 1", "use --budget"),
+                            ("confirm x --attempts=1", "use --runs"),
+                            ("timeline x --output a", "use --out"),
+                            ("timeline x --slice a", "use --about"),
+                            ("shrink x --budget 5", "expected a duration"),
+                            ("hunt --merge", "folders of shards"),
+                            ("hunt --merge x --runs 1", "excludes"),
+                            ("log x --event 1 --changed", "excludes"),
+                            ("list faults --plan", "only with list schema")):
+            answer = assize(*line.split())
+            self.assertEqual(answer.returncode, USAGE, line)
+            self.assertIn(words, answer.stderr)
+
+    def test_the_help_has_no_switches_of_our_tests(self):
+        for command in "run", "hunt":
+            self.assertNotRegex(assize(command, "--help").stdout,
+                                "--clients-only|--screen|--all-probes")
 
     def test_a_list_of_nothing_known_is_refused(self):
-        lists = "scenarios, faults, properties, caveats, bugs, events, probes, delays"
+        lists = "scenarios, faults, properties, caveats, bugs, events, probes, delays, schema"
         self.assert_refused(["list"], f"name one of these lists: {lists}")
         self.assert_refused(["list", "faults", "crash"], "list faults takes no argument 'crash'")
         self.assert_refused(["list", "event"],
@@ -120,7 +134,7 @@ class CommandLine(unittest.TestCase):
         self.assert_refused(["test"], "the tests are run by the wrapper: ./assize test")
 
     def test_help_and_version_are_answers(self):
-        for arguments, words in ((["--help"], "doctor"), (["bench", "--help"], "--out"),
+        for arguments, words in ((["--help"], "doctor"), (["hunt", "--help"], "--out"),
                                  (["--version"], "assize 1.")):
             answer = assize(*arguments)
             self.assertEqual((answer.returncode, answer.stderr), (HELD, ""))
@@ -430,75 +444,6 @@ class Check(unittest.TestCase):
         self.assert_bad([path, "--contract", contract],
                         f"{contract}:1:1: unknown key 'ack' (did you mean acks?)")
         self.assertEqual(assize("check").returncode, USAGE)
-
-
-class Bench(unittest.TestCase):
-    """With a benchmark program that only says how it was called, where an installation has it."""
-
-    def setUp(self):
-        scratch = tempfile.TemporaryDirectory()
-        self.addCleanup(scratch.cleanup)
-        self.folder = Path(scratch.name)
-        self.program = self.folder / "bin" / "assize"
-        self.program.parent.mkdir()
-        shutil.copy(PROGRAM, self.program)
-        self.measures('echo "$@"')
-
-    def measures(self, script: str):
-        write_program(self.folder / "libexec" / "assize" / "assize-bench", f"#!/bin/sh\n{script}\n")
-
-    def bench(self, *arguments):
-        return assize("bench", *arguments, program=self.program)
-
-    def test_bench_runs_the_benchmark_that_was_asked_for(self):
-        self.assertEqual(self.bench("kernel").stdout, "kernel\n")
-        self.assertEqual(self.bench("kernel", "--json").stdout, "kernel --json\n")
-
-    def test_only_a_benchmark_that_is_a_script_gets_options_and_the_program(self):
-        write_program(self.folder / "libexec/assize/assize-bench-scale", '#!/bin/sh\necho "$@"\n')
-        self.assertEqual(self.bench("scale", "--size", "5", "--json").stdout,
-                         f"{self.program.resolve()} --size=5 --json\n")
-        self.assertEqual(self.bench("kernel", "--size", "5").returncode, USAGE)
-
-    def test_the_result_is_written_where_it_was_asked_for(self):
-        result = self.folder / "result.json"
-        answer = self.bench("--json", "--out", str(result))
-        self.assertEqual((answer.returncode, answer.stdout), (HELD, ""))
-        self.assertEqual(result.read_text(), "kernel --json\n")
-        self.assertEqual(list(self.folder.glob("result*")), [result])
-
-    def test_an_unwritable_result_is_told_before_anything_is_measured(self):
-        self.measures(f"touch {self.folder}/measured")
-        answer = self.bench("--out", "/nonexistent/result.json")
-        self.assertEqual(answer.returncode, CANNOT_WRITE)
-        self.assertEqual(answer.stderr, "assize: cannot write /nonexistent/result.json: "
-                                        "No such file or directory\n")
-        self.assertFalse((self.folder / "measured").exists())
-
-    def test_a_full_disk_under_the_result_is_told(self):
-        answer = self.bench("--out", "/dev/full")
-        self.assertEqual(answer.returncode, CANNOT_WRITE)
-        self.assertEqual(answer.stderr,
-                         "assize: cannot write /dev/full: No space left on device\n")
-
-    def test_a_failed_benchmark_leaves_no_result(self):
-        self.measures("echo half; exit 70")
-        result = self.folder / "result.json"
-        self.assertEqual(self.bench("--out", str(result)).returncode, INTERNAL)
-        self.assertEqual(list(self.folder.glob("result*")), [])
-
-    def test_a_benchmark_that_crashes_is_told(self):
-        self.measures("kill -SEGV $$")
-        answer = self.bench("--out", str(self.folder / "result.json"))
-        self.assertEqual(answer.returncode, INTERNAL)
-        self.assertIn("assize-bench crashed\n", answer.stderr)
-
-    def test_a_missing_benchmark_program_is_told(self):
-        shutil.rmtree(self.folder / "libexec")
-        answer = self.bench()
-        self.assertEqual((answer.returncode, answer.stderr),
-                         (UNAVAILABLE, "assize: assize-bench is not installed; "
-                                    "in a clone, run: ./assize bench kernel\n"))
 
 
 def write_program(path: Path, text: str):

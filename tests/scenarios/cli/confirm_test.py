@@ -62,7 +62,7 @@ class WithStandIn(unittest.TestCase):
         return "small.toml"
 
     def confirm(self, what: str, *options, code, attempts=1):
-        return self.call(PROGRAM, "confirm", what, "--on", self.on, f"--attempts={attempts}", "-j3",
+        return self.call(PROGRAM, "confirm", what, "--on", self.on, f"--runs={attempts}", "-j3",
                          "--real-time", *options, code=code)
 
     def written(self, name: str) -> Path:
@@ -87,7 +87,7 @@ class Confirm(WithStandIn):
         self.assertFalse(found["promised"])
         self.assertEqual(shlex.split(found["reproduce"]),
                          ["assize", "confirm", "out/latest", "--seed", "7", "--on", self.on,
-                          "--attempts", "3", "--real-time"])
+                          "--runs", "3", "--real-time"])
         for run in (*found["attempts"], found["control"]):
             log = self.written(run["run"] + "/nodes/broker-1.log")
             self.assertIn("an empty disk", log.read_text("utf-8"))
@@ -181,7 +181,7 @@ class Confirm(WithStandIn):
         plan = (self.folder / "out/latest/plan.toml").read_text("utf-8")
         (self.folder / "real.toml").write_text(f'on = "{self.on}"\n{plan}', "utf-8")
         self.environment["STAND_IN_FAILURE"] = "the plan has chosen the stand-in"
-        answer = self.call(PROGRAM, "confirm", "real.toml", "--attempts=1", "--real-time",
+        answer = self.call(PROGRAM, "confirm", "real.toml", "--runs=1", "--real-time",
                            "--allow-jars", self.folder / "kafka",
                            code=UNDECIDED)
         self.assertIn("the plan has chosen the stand-in", answer.stderr)

@@ -86,7 +86,7 @@ def catalogue(caveats: list) -> str:
 
 class Documentation(unittest.TestCase):
     def test_has_all_faults_with_their_keys(self):
-        schema = assize("schema")["properties"]["fault"]["items"]["properties"]
+        schema = assize("list", "schema")["properties"]["fault"]["items"]["properties"]
         table = "".join(row(fault, schema[fault["name"]])
                         for fault in assize("list", "faults", "--json")["faults"])
         page = PAGE.read_text(encoding="utf-8")

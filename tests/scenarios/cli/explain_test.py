@@ -175,7 +175,7 @@ class LongRun(unittest.TestCase):
         # Only a run that has all events knows the log of each replica.
         self.assertEqual(
             long, re.sub(r" It is the only replica that has offsets \d+ to \d+\.", "", whole))
-        long, whole = (re.findall(r"Step \d+: +assize show .* (\d+)\n", page)
+        long, whole = (re.findall(r"Step \d+: +assize log .* --event (\d+)\n", page)
                        for page in self.pages)
         self.assertGreater(len(long), 3)
         self.assertEqual(long, whole)
@@ -188,7 +188,7 @@ class LongRun(unittest.TestCase):
         self.assertTrue(again.read_bytes() == page)
 
     def test_log_and_show_find_the_events_that_the_page_leaves_out(self):
-        for command in (("log", "--kind", "message_sent", "--to", "280s"), ("show", "100000")):
+        for command in (("log", "--kind", "message_sent", "--to=280s"), ("log", "--event=100000")):
             long, whole = self.answers(*command)
             self.assertGreater(len(long), 100)
             self.assertTrue(long == whole, command)

@@ -3,7 +3,8 @@
 
     extreme_values_test.py PROGRAM [--all] [KEY_REGEX]
 
-The keys are those of `assize schema`. Without --all, only a fixed sample of Kafka's settings runs.
+The keys are those of `assize list schema`. Without --all, only a fixed sample of Kafka's settings
+runs.
 """
 
 import copy
@@ -174,7 +175,10 @@ def run(program, scenario):
 
 def main():
     program, *pattern = [each for each in sys.argv[1:] if each != "--all"]
-    schema = json.loads(subprocess.check_output([program, "schema"]))
+    schema = json.loads(subprocess.check_output([program, "list", "schema"]))
+    of_plans = json.loads(subprocess.check_output([program, "list", "schema", "--plan"]))
+    keys = schema["properties"]["cluster"]["properties"]
+    keys |= of_plans["properties"]["cluster"]["properties"] | keys  # Adds the hidden keys.
     chosen = [each for each in dict.fromkeys(cases(schema))
               if re.search("".join(pattern), ".".join(each[0]))]
     random.Random(1).shuffle(chosen)

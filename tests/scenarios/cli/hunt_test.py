@@ -173,7 +173,7 @@ class Hunt(Hunts):
             '[hunt]\nfaults = ["wipe"]\n' + one_replica.partition("[[fault]]")[0])
         for part in ("1/2", "2/2"):
             self.hunt("--runs", "8", "--shard", part)
-        merged = self.assize("merge", "out/hunt-2of2", "out/hunt-1of2")
+        merged = self.assize("hunt", "--merge", "out/hunt-2of2", "out/hunt-1of2")
         self.assertEqual(merged.returncode, HELD, merged.stdout + merged.stderr)
         command = re.search(r"(?s)Lost records.*?Example: +assize ([^\n]*)", merged.stdout)[1]
         seed = json.loads((self.folder / "out/merged/hunt.json").read_text())["loss_seeds"][0]
@@ -263,7 +263,7 @@ class Hunt(Hunts):
         whole = json.loads(self.hunt("--runs", "6", "--json", *BUG).stdout)
         for part in ("1/2", "2/2"):
             self.hunt("--runs", "6", "--shard", part, *BUG)
-        merged = self.assize("merge", "out/hunt-1of2", "out/hunt-2of2", "--json")
+        merged = self.assize("hunt", "--merge", "out/hunt-1of2", "out/hunt-2of2", "--json")
         self.assertEqual(merged.returncode, VIOLATED, merged.stderr)
         result = json.loads(merged.stdout)
         for key in ("runs", "trace_hash", "endings"):
@@ -282,7 +282,7 @@ class Hunt(Hunts):
         for parts, code, words in ((["1of2"], UNDECIDED, "only 1 of 2 shards"),
                                    (["1of2", "1of2"], BAD_INPUT, "the same seeds"),
                                    (["1of2", "2of2"], UNDECIDED, "shard 2/2 has not ended")):
-            merged = self.assize("merge", *(f"out/hunt-{each}" for each in parts),
+            merged = self.assize("hunt", "--merge", *(f"out/hunt-{each}" for each in parts),
                                  "--junit", "junit.xml")
             self.assertEqual(merged.returncode, code, merged.stderr)
             self.assertIn(words, merged.stderr)

@@ -51,7 +51,7 @@ class ControlCharacters(Commands):
         event = next(each for each in events if self.NAME in each["fact"].values())
         outputs = [self.assize(*each) for each in (
             ["replay", "out/latest"], ["log", "out/latest"], ["log", "out/latest", "--json"],
-            ["timeline", "out/latest"], ["show", "out/latest", str(event["id"])])]
+            ["timeline", "out/latest"], ["log", "out/latest", "--event", str(event["id"])])]
         for output in outputs + [(self.folder / "out/latest/timeline.txt").read_text()]:
             self.assertNotRegex(output, CONTROLS)
             self.assertNotRegex(output, r"(?m)^FORGED")
@@ -89,7 +89,7 @@ class FullDisk(Commands):
             "controller.quorum.voters=1@localhost:9093\n")
         for arguments, result in [
                 (["replay", "out/latest"], "LOST"),
-                (["shrink", "out/latest", "--strict", "--seconds=1", "-j1"], "SHRUNK"),
+                (["shrink", "out/latest", "--strict", "--budget=1s", "-j1"], "SHRUNK"),
                 (["serve", "--port=0", "--traffic", "--for=1s"], r"PASSED: .* [1-9][\d,]* acknowl"),
                 (["sweep", "quiet", "--vary", "seed=1,2", "-j1"], "PASSED"),
                 (["hunt", "quiet", "--runs=1", "-j1"], "1 run"),
@@ -130,11 +130,11 @@ class Hints(Commands):
     def test_the_command_for_an_event_can_be_pasted_into_a_shell(self):
         for out in "out", "it's a folder with a name that is too long for the line of the heading":
             text = self.assize("run", "acks_one_loses", "--out", out, "-v")
-            command, first = re.search(r"Step 1: +(assize show .* (\d+))\n", text).groups()
+            command, first = re.search(r"Step 1: +(assize log .* --event (\d+))\n", text).groups()
             shown = subprocess.run(command, shell=True, cwd=self.folder, capture_output=True,
                                    text=True, env=os.environ | {"PATH": str(PROGRAM.parent)})
             self.assertTrue(shown.stdout.startswith(f"Event #{first} "), shown)
-        self.assertIn("starts a comment", self.assize("show", "out/latest", code=USAGE))
+        self.assertIn("starts a comment", self.assize("log", "out/latest", "--event", code=USAGE))
 
     def test_scenarios_are_listed_by_subject_after_those_for_beginners(self):
         def names(*arguments):

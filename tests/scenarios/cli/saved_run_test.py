@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Asks for events of a run that is kept in a folder: assize show, and assize log.
+"""Asks for events of a run that is kept in a folder: assize log.
 
     saved_run_test.py PROGRAM WRITE_SAMPLE_REPORT
 """
@@ -37,10 +37,10 @@ class KeptRun(unittest.TestCase):
         self.assertIn(message, answer.stderr)
         self.assertEqual(answer.stderr.count("\n"), 1)
 
-    # --- show
+    # --- log --event
 
     def test_an_event_is_shown_with_all_that_it_says_and_its_neighbours(self):
-        text = assize("show", self.run_folder, "#38").stdout
+        text = assize("log", self.run_folder, "--event", "#38").stdout
         for words in ("2943.190 ms", "truncated orders-0 from @42 to @41",
                       "a replica truncated its log",
                       "recovery_point         41", "records orders-0 [41, 42)",
@@ -50,20 +50,24 @@ class KeptRun(unittest.TestCase):
             self.assertIn(words, text)
 
     def test_an_event_is_shown_as_json(self):
-        event = json.loads(assize("show", self.run_folder, "38", "--json").stdout)
+        event = json.loads(assize("log", self.run_folder, "--event", "38", "--json").stdout)
         self.assertEqual((event["id"], event["kind"]), (38, "log_truncated"))
         self.assertEqual(event["fact"]["to"], 41)
         self.assertEqual((event["before"], event["after"]), ([26, 29, 30], [39]))
 
     def test_an_id_that_is_none_or_of_no_event_is_refused(self):
-        for word in ("x", "", "#", "3.5", "-3", "#38x"):
-            self.assert_refused(USAGE, "is not the id of an event", "show", self.run_folder, word)
-        self.assert_refused(BAD_INPUT, "there is no event #99", "show", self.run_folder, "99")
-        self.assert_refused(BAD_INPUT, "the ids are #1 to #39", "show", self.run_folder, "0")
+        self.assert_refused(USAGE, "the event is missing", "log", self.run_folder, "--event", "")
+        for word in ("x", "#", "3.5", "-3", "#38x"):
+            self.assert_refused(USAGE, "is not the id of an event", "log", self.run_folder,
+                                "--event", word)
+        self.assert_refused(BAD_INPUT, "there is no event #99", "log", self.run_folder,
+                            "--event", "99")
+        self.assert_refused(BAD_INPUT, "the ids are #1 to #39", "log", self.run_folder,
+                            "--event", "0")
 
     def test_what_is_no_run_folder_is_refused_with_what_to_do(self):
-        self.assert_refused(BAD_INPUT, "there is no run folder", "show", "nowhere", "3")
-        self.assert_refused(BAD_INPUT, "not a run folder", "show", __file__, "3")
+        self.assert_refused(BAD_INPUT, "there is no run folder", "log", "nowhere", "--event", "3")
+        self.assert_refused(BAD_INPUT, "not a run folder", "log", __file__, "--event", "3")
         self.assert_refused(BAD_INPUT, "verdict.json: No such file", "log", self.folder.name)
 
     def test_a_damaged_folder_is_refused_with_the_file_that_is_damaged(self):
@@ -73,7 +77,7 @@ class KeptRun(unittest.TestCase):
                              (verdict[:200], "verdict.json: parse error"),
                              (verdict.replace('"schema": 1', '"schema": 7'), "schema is 7")):
             (run / "verdict.json").write_text(bad)
-            self.assert_refused(BAD_INPUT, message, "show", self.run_folder, "3")
+            self.assert_refused(BAD_INPUT, message, "log", self.run_folder, "--event", "3")
         (run / "verdict.json").write_text(verdict)
         trace = (run / "trace.jsonl.zst").read_bytes()
         for bad in (b"", trace[:-20], b"\x00" * 100):
@@ -84,7 +88,7 @@ class KeptRun(unittest.TestCase):
 
     def test_a_folder_without_a_plan_can_still_be_asked(self):
         (Path(self.run_folder) / "plan.toml").unlink()
-        self.assertEqual(assize("show", self.run_folder, "38").returncode, HELD)
+        self.assertEqual(assize("log", self.run_folder, "--event", "38").returncode, HELD)
 
     # --- log
 
@@ -133,9 +137,9 @@ class KeptRun(unittest.TestCase):
     def test_a_link_to_the_folder_is_as_good(self):
         link = Path(self.folder.name) / "latest"
         link.symlink_to(self.run_folder)
-        self.assertEqual(assize("show", str(link), "1").returncode, HELD)
+        self.assertEqual(assize("log", str(link), "--event", "1").returncode, HELD)
         shutil.rmtree(self.run_folder)
-        self.assert_refused(BAD_INPUT, "there is no run folder", "show", str(link), "1")
+        self.assert_refused(BAD_INPUT, "there is no run folder", "log", str(link), "--event", "1")
 
 
 if __name__ == "__main__":

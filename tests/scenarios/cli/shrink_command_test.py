@@ -97,7 +97,7 @@ class Shrinking(unittest.TestCase):
     def test_shrink_shrinks_a_loss_that_was_not_promised_only_if_strict(self):
         self.assize("run", "x.toml", "--set", "producer.0.config.acks=1", "--out", "unsafe")
         self.assertEqual(self.assize("shrink", "unsafe/latest").returncode, NOTHING_RAN)
-        shrunk = self.assize("shrink", "unsafe/latest", "--strict", "--seconds", "2")
+        shrunk = self.assize("shrink", "unsafe/latest", "--strict", "--budget", "2s")
         self.assertEqual(shrunk.returncode, HELD, shrunk.stderr)
         self.assertRegex(shrunk.stdout, r"\ASHRUNK: the failure still occurs with \d of 3 faults")
         self.assertIn("durability.acked-survives", shrunk.stdout)

@@ -67,7 +67,7 @@ class TimelineCommand(unittest.TestCase):
         self.assertEqual(self.text(view="sequence"), self.text())
 
     def test_options_and_formats_of_the_message_diagram_select_it(self):
-        for options in (["--all"], ["--slice", "orders-0@40"], ["--from", "2192.880"]):
+        for options in (["--all"], ["--about", "orders-0@40"], ["--from", "2192.880"]):
             self.assertEqual(self.text(*options, view=None), self.text(*options))
         self.text("-o", self.path("x.txt"), "-o", self.path("x.mmd"), view=None)
         self.assertEqual(Path(self.path("x.txt")).read_text(), self.text())
@@ -102,10 +102,10 @@ class TimelineCommand(unittest.TestCase):
         self.assertNotIn("page 1", text)
 
     def test_a_slice_is_about_what_is_asked_for(self):
-        text = self.text("--slice", "orders-0@40")
+        text = self.text("--about", "orders-0@40")
         self.assertIn("send producer-1/40", text)
         self.assertNotIn("send producer-1/41", text)
-        self.assertIn("the events of orders-0\n", self.text("--slice", "orders-0"))
+        self.assertIn("the events of orders-0\n", self.text("--about", "orders-0"))
 
     def test_a_property_decides_which_violation_is_shown(self):
         self.assertEqual(self.text("--property", "durability.acked-survives"), self.text())
@@ -157,10 +157,10 @@ class TimelineCommand(unittest.TestCase):
         for message, *options in (
                 ("ends in .svg, .png", "-o", self.path("x.gif")),
                 ("ends in .svg, .png", "-o", "svg"),
-                ("--slice is '@41'", "--slice", "@41"),
-                ("--slice is 'orders-0@x'", "--slice", "orders-0@x"),
-                ("--slice is 'orders-0@5..3'", "--slice", "orders-0@5..3"),
-                ("did you mean orders-0?", "--slice", "order-0"),
+                ("--about is '@41'", "--about", "@41"),
+                ("--about is 'orders-0@x'", "--about", "orders-0@x"),
+                ("--about is 'orders-0@5..3'", "--about", "orders-0@5..3"),
+                ("did you mean orders-0?", "--about", "order-0"),
                 ("did you mean durability.acked-survives?",
                  "--property", "durability.acked-survive"),
                 ("--from is 'soon'", "--from", "soon"),

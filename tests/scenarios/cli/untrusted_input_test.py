@@ -195,10 +195,10 @@ class Folders(HostileFolder):
                               ({"property": "../.."}, "not paths"),
                               ({"signature": "../../../a"}, "not paths")):
             self.write("in/hunt.json", json.dumps(shard | {"kinds": [kind | change]}))
-            self.assert_refused("merge in --out out/merged", f"hunt.json: .*{error}")
+            self.assert_refused("hunt --merge in --out out/merged", f"hunt.json: .*{error}")
         (self.folder / "in/later").symlink_to("../out/merged/corpus/../../../secret")
         self.write("in/hunt.json", json.dumps(shard | {"kinds": [kind | {"plan": "in/later"}]}))
-        self.assize("merge in --out out/merged", CANNOT_WRITE)
+        self.assize("hunt --merge in --out out/merged", CANNOT_WRITE)
         self.assertFalse((self.folder / "out/merged/corpus/a/a.toml").exists())
 
     def test_a_link_does_not_choose_the_folder_that_a_run_replaces(self):
@@ -212,7 +212,7 @@ class Folders(HostileFolder):
                    'at = "0s"\nmessage = { api = "Produce", side = "response", fate = "drop" }\n')
         self.plan()
         (self.folder / "out/latest/shrunk.toml").symlink_to("/dev/null")
-        self.assert_refused("shrink out/latest --strict --seconds 1", "shrunk.toml .*--allow-files")
+        self.assert_refused("shrink out/latest --strict --budget 1s", "shrunk.toml .*--allow-files")
 
 
 class Audit(HostileFolder):

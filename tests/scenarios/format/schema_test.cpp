@@ -65,10 +65,21 @@ std::vector<std::string> unknown_keys(Language language, const std::string& text
     return unknown;
 }
 
+const std::vector<std::string> kKeysOfOurTests{".variant", ".cluster.first_producer_epoch",
+                                               ".cluster.places_in_order",
+                                               ".cluster.refuses_early_fetches"};
+
+TEST(JsonSchema, offers_the_switches_of_our_tests_only_for_plans) {
+    for (const std::string& key : kKeysOfOurTests) {
+        EXPECT_EQ(unknown_keys(Language::kScenario, key.substr(1) + " = 1"), std::vector{key});
+        EXPECT_TRUE(unknown_keys(Language::kPlan, key.substr(1) + " = 1").empty());
+    }
+}
+
 TEST(JsonSchema, knows_all_keys_of_the_library) {
     for (const auto& path : library_files()) {
-        EXPECT_EQ(unknown_keys(Language::kScenario, text_of(path)), std::vector<std::string>())
-            << path;
+        for (const std::string& key : unknown_keys(Language::kScenario, text_of(path)))
+            EXPECT_TRUE(sim::contains(kKeysOfOurTests, key)) << path << key;
     }
 }
 

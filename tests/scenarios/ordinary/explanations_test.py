@@ -361,7 +361,7 @@ class Pictures(ExplanationTest):
         log = self.assize("log", "out/latest", "--from=-2s", "--to=2s", "--kind",
                           "phase_began,fault_began")
         self.assertEqual(re.findall(r"(?m)^ *(-?\d+)\.000 ", log), ["-2000", "0", "2000"])
-        self.assize("timeline", "out/latest", "--slice=t-0", "--from=2s", "--to=3s", "-o", "a.svg")
+        self.assize("timeline", "out/latest", "--about=t-0", "--from=2s", "--to=3s", "-o", "a.svg")
         self.assertIn("from the start of the faults phase", (self.folder / "a.svg").read_text())
 
 

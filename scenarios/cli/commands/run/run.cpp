@@ -26,8 +26,10 @@ void add_run_with(Command& command, PrepareRealRun* prepare) {
     add_metrics(command, options.metrics);
     command.flag("--check-determinism", options.check_determinism,
                  "Run twice, and fail if any event differs");
-    command.flag("--clients-only", options.clients_only,
-                 "Check only the guarantees that clients can observe, as --on does");
+    command
+        .flag("--clients-only", options.clients_only,
+              "Check only the guarantees that clients can observe, as --on does")
+        ->group(kHiddenOptions);
     command.option("--on", "TARGET", options.on,
                    "Run the scenario on a real Kafka. TARGET is a version, such as kafka:4.4.0, or "
                    "kafka:FOLDER. With `model`, a plan for Kafka is simulated instead");

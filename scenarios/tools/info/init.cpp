@@ -7,7 +7,6 @@
 
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
-#include "scenarios/format/schema.h"
 #include "scenarios/os/subprocess.h"
 #include "scenarios/tools/info/info_commands.h"
 
@@ -42,12 +41,6 @@ ExitCode run_init(const InitOptions& options, const CommonOptions& common) {
     document.code("Run it", "assize run " + for_shell(path));
     print_document(document, common);
     if (common.json) print_json({{"path", path}});
-    return ExitCode::kHeld;
-}
-
-ExitCode run_schema(const SchemaOptions& options, const CommonOptions&) {
-    using format::Language;
-    fmt::print("{}\n", json_schema(options.of_plan ? Language::kPlan : Language::kScenario));
     return ExitCode::kHeld;
 }
 

@@ -1,6 +1,6 @@
 # assize_library(NAME [FOLDERS ...] [DEPENDS ...])
 #
-# Adds the library of a top-level folder: target assize_<NAME>, used as assize::<NAME>, installed
+# Adds the library of the current folder: target assize_<NAME>, used as assize::<NAME>, installed
 # and exported with the headers in FOLDERS, which is the current folder by default. assize_unit()
 # adds its sources. Includes are relative to the repository root ("sim/time.h").
 #

@@ -5,7 +5,7 @@
 # the gateway of `serve` are compiled as in the preset `gcc`, because no hunt executes them.
 set(ASSIZE_PROFILED_TARGETS "")
 if(ASSIZE_PROFILE)
-  set(ASSIZE_PROFILED_TARGETS assize_sim assize_model assize_checkers assize_reports
+  set(ASSIZE_PROFILED_TARGETS assize_sim assize_native assize_model assize_checkers assize_reports
                               assize_scenarios)
 endif()
 

@@ -1,5 +1,5 @@
 # Each test has one label, and the target <label>_tests builds the programs that the tests of the
-# label need. The labels of the long checks end with _slow (tests/README.md).
+# label need. The labels of the long checks end with _slow (tests/DESIGN.md).
 include(GoogleTest)
 
 # The time limit of one test, in seconds. It only ends a test that hangs.

@@ -5,21 +5,22 @@ function(embed_text file)
   file(CONFIGURE OUTPUT "${PROJECT_BINARY_DIR}/generated/scenarios/${file}.inc"
        CONTENT "R\"text(@text@)text\"\n" @ONLY)
 endfunction()
-embed_text(real/clients/Driver.java)
-embed_text(real/clients/ShareCalls.java)
-embed_text(real/nodes/RemoteStore.java)
-embed_text(real/nodes/pom.xml)
-embed_text(tools/confirm/guarantees.tsv)
-embed_text(tools/info/init.toml)
+embed_text(kafka/clients/Driver.java)
+embed_text(kafka/clients/ShareCalls.java)
+embed_text(kafka/nodes/RemoteStore.java)
+embed_text(kafka/nodes/pom.xml)
+embed_text(search/confirm/guarantees.tsv)
+embed_text(cli/info/init.toml)
 
 # The library that other projects link (docs/embedding.md).
 assize_library(
   scenarios
-  FOLDERS os supervisor plan generate format target workloads faults run monitor batch real testing
+  FOLDERS plan run kafka search/batch testing
   DEPENDS
   PUBLIC
   assize::checkers
   assize::model
+  assize::native
   assize::reports
   assize::sim
   fmt::fmt
@@ -40,14 +41,13 @@ assize_precompile(
   scenarios/run/run_folder.h)
 
 # `./assize run` does not wait for the units that are NOT_FOR_RUN (docs/adr/0020).
-assize_unit(assize_scenarios batch NOT_FOR_RUN supervisor batch real testing format/fault_json.cpp
-            format/schema.cpp monitor/status_json.cpp)
-assize_unit(assize_scenarios plans os plan generate format target workloads faults run experiments
-            monitor)
+assize_unit(assize_scenarios batch NOT_FOR_RUN search/batch kafka testing plan/format/fault_json.cpp
+            plan/format/schema.cpp run/monitor/status_json.cpp)
+assize_unit(assize_scenarios plans plan run)
 
 # Only the full program links MPI.
 add_library(assize_mpi STATIC)
-assize_unit(assize_mpi mpi tools/hunt/mpi)
+assize_unit(assize_mpi mpi search/hunt/mpi)
 assize_hold_to_house_rules(assize_mpi)
 if(ASSIZE_WITH_MPI AND MPI_CXX_FOUND)
   target_link_libraries(assize_mpi PRIVATE MPI::MPI_CXX)
@@ -68,10 +68,10 @@ target_link_libraries(
 target_precompile_headers(assize_tools REUSE_FROM assize_scenarios)
 
 file(GLOB command_line CONFIGURE_DEPENDS cli/*.cpp)
-assize_unit(assize_tools run console tools/run cli/commands/run ${command_line})
+assize_unit(assize_tools run console launch cli/commands/run ${command_line})
 assize_unit(assize_tools build_info "${build_info_source}") # It changes when tests are added.
-assize_unit(assize_tools sessions NOT_FOR_RUN tools/serve tools/confirm)
-assize_unit(assize_tools tools NOT_FOR_RUN tools cli/commands)
+assize_unit(assize_tools sessions NOT_FOR_RUN serve search/confirm)
+assize_unit(assize_tools tools NOT_FOR_RUN audit search cli/check cli/info cli/inspect cli/commands)
 
 # The packages contain the component `runtime` (cmake/package).
 set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME runtime)
@@ -83,11 +83,12 @@ install(
   PATTERN "*.toml")
 
 set(revision "${CMAKE_CURRENT_BINARY_DIR}/revision.cpp")
-assize_revision(OUTPUT "${revision}" DEPENDS assize_tools assize_scenarios assize_sim)
+assize_revision(OUTPUT "${revision}" DEPENDS assize_tools assize_scenarios assize_native assize_sim)
 assize_executable(assize cli/main/assize.cpp "${revision}")
 target_link_libraries(assize PRIVATE assize_tools)
 install(TARGETS assize)
 assize_run_program(
   assize-run
   SOURCES cli/main/assize_run.cpp
-  FROM assize_tools assize_scenarios assize_reports assize_checkers assize_model assize_sim)
+  FROM assize_tools assize_scenarios assize_reports assize_checkers assize_model assize_native
+       assize_sim)

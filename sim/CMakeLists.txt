@@ -1,5 +1,9 @@
+add_subdirectory(native) # It comes first, so that the unit below does not take its sources.
+
+file(GLOB own_headers CONFIGURE_DEPENDS *.h)
 assize_library(
   sim
+  FOLDERS ${own_headers} disk kernel network sync
   DEPENDS
   PUBLIC
   Boost::fiber

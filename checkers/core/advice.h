@@ -10,7 +10,7 @@
 namespace assize::checkers {
 
 /// A change of the configuration that may prevent or reduce an effect. The checkers propose it,
-/// and scenarios/experiments/ tests it.
+/// and scenarios/run/experiments/ tests it.
 struct Advice {
     /// The guarantee that the change would have preserved, such as "durability.acked-survives". May
     /// be empty.

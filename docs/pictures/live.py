@@ -8,7 +8,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 sys.dont_write_bytecode = True
-sys.path.insert(0, str(HERE.parents[1] / "tests" / "serve"))
+sys.path.insert(0, str(HERE.parents[1] / "tests/scenarios/serve"))
 
 from live_page import ACKS_ONE, LivePage, open_browser
 from serving import Server

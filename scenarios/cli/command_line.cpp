@@ -16,7 +16,7 @@
 #include "scenarios/console/print_document.h"
 #include "scenarios/console/print_error.h"
 #include "scenarios/console/safe_streams.h"
-#include "scenarios/os/permissions.h"
+#include "scenarios/plan/permissions.h"
 #include "scenarios/plan/suggest.h"
 #include "sim/containers.h"
 

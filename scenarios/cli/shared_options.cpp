@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/format/units.h"
-#include "scenarios/os/cores.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/units.h"
+#include "sim/native/os/cores.h"
 #include "sim/numbers.h"
 
 namespace assize::scenarios {
@@ -110,7 +110,7 @@ void add_metrics(Command& command, MetricsOption& option) {
 }
 
 void add_jobs(Command& command, int& jobs, const char* meaning) {
-    command.option("-j,--jobs", "N", jobs, meaning)->check(CLI::Range(1, kWorkersMost));
+    command.option("-j,--jobs", "N", jobs, meaning)->check(CLI::Range(1, os::kWorkersMost));
 }
 
 }  // namespace assize::scenarios

@@ -9,8 +9,8 @@
 #include <vector>
 
 #include "scenarios/cli/command.h"
-#include "scenarios/tools/run/live_run.h"
-#include "scenarios/tools/run/load_plan.h"
+#include "scenarios/launch/live_run.h"
+#include "scenarios/launch/load_plan.h"
 
 namespace assize::scenarios {
 

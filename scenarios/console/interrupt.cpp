@@ -4,7 +4,7 @@
 #include <cstdint>
 #include <initializer_list>
 
-#include "scenarios/os/stopwatch.h"
+#include "sim/native/os/stopwatch.h"
 
 namespace assize::scenarios {
 
@@ -15,13 +15,13 @@ namespace {
 constexpr std::int64_t kSameRequestNs = 100'000'000;
 
 volatile std::sig_atomic_t asked = 0;
-Stopwatch since_asked;
+os::Stopwatch since_asked;
 int interrupt_guards = 0;
 
 extern "C" void on_interrupt(int signal) {
     if (asked != signal) {
         asked = signal;
-        since_asked = Stopwatch();
+        since_asked = os::Stopwatch();
         return;
     }
     if (signal == SIGHUP || since_asked.elapsed_ns() < kSameRequestNs) return;

@@ -5,7 +5,7 @@
 #include <string>
 
 #include "scenarios/console/common_options.h"
-#include "scenarios/os/stopwatch.h"
+#include "sim/native/os/stopwatch.h"
 #include "sim/non_copyable.h"
 
 namespace assize::scenarios {
@@ -29,7 +29,7 @@ private:
 
     const Kind kind_;
     const std::string what_;
-    const Stopwatch stopwatch_;
+    const os::Stopwatch stopwatch_;
     std::int64_t next_ns_;
     int calls_ = 0;
     bool painted_ = false;

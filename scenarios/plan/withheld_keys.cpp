@@ -3,7 +3,7 @@
 #include "model/config/key_facts.h"
 #include "model/config/unsupported.h"
 #include "model/config/words.h"
-#include "scenarios/os/permissions.h"
+#include "scenarios/plan/permissions.h"
 #include "sim/containers.h"
 
 namespace assize::scenarios {

@@ -9,7 +9,7 @@
 #include "model/facts/trial.h"
 #include "scenarios/plan/event_kinds.h"
 #include "scenarios/plan/quantity_text.h"
-#include "scenarios/target/external_clients.h"
+#include "scenarios/run/target/external_clients.h"
 #include "sim/invariant.h"
 #include "sim/network/network.h"
 

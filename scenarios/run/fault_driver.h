@@ -9,14 +9,14 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/faults/effect.h"
-#include "scenarios/faults/node_restarts.h"
-#include "scenarios/faults/orchestrator.h"
-#include "scenarios/faults/triggers/event_trigger.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/run/faults/effect.h"
+#include "scenarios/run/faults/node_restarts.h"
+#include "scenarios/run/faults/orchestrator.h"
+#include "scenarios/run/faults/triggers/event_trigger.h"
 #include "scenarios/run/run.h"
-#include "scenarios/target/operator.h"
-#include "scenarios/target/world.h"
+#include "scenarios/run/target/operator.h"
+#include "scenarios/run/target/world.h"
 #include "sim/network/rule_guard.h"
 #include "sim/trace.h"
 

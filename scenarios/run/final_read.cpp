@@ -5,8 +5,8 @@
 
 #include "model/facts/trial.h"
 #include "model/log/log_types.h"
-#include "scenarios/target/external_clients.h"
-#include "scenarios/workloads/record_facts.h"
+#include "scenarios/run/target/external_clients.h"
+#include "scenarios/run/workloads/record_facts.h"
 
 namespace assize::scenarios {
 

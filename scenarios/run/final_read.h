@@ -7,10 +7,10 @@
 #include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/types.h"
-#include "scenarios/target/operator.h"
-#include "scenarios/target/world.h"
-#include "scenarios/workloads/consumer/consumer_workload.h"
-#include "scenarios/workloads/workloads.h"
+#include "scenarios/run/target/operator.h"
+#include "scenarios/run/target/world.h"
+#include "scenarios/run/workloads/consumer/consumer_workload.h"
+#include "scenarios/run/workloads/workloads.h"
 #include "sim/fiber.h"
 
 namespace assize::scenarios {

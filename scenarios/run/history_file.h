@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "model/facts.h"
-#include "scenarios/os/scratch_file.h"
+#include "sim/native/os/scratch_file.h"
 #include "sim/trace.h"
 
 namespace assize::scenarios {
@@ -149,7 +149,7 @@ private:
 
     sim::Trace& trace_;
     const std::size_t sends_max_;
-    ScratchFile spool_;
+    os::ScratchFile spool_;
     /// The operations at the latest instant. They are not yet in spool_, because a poll among them
     /// can still receive more records.
     std::vector<std::pair<Operation, std::string>> recent_;

@@ -11,18 +11,18 @@
 #include "checkers/check.h"
 #include "checkers/core/property_table.h"
 #include "model/facts/trial.h"
-#include "scenarios/os/stopwatch.h"
 #include "scenarios/plan/kafka_release.h"
 #include "scenarios/plan/records/send_stream.h"
 #include "scenarios/run/config_notes.h"
 #include "scenarios/run/fault_driver.h"
 #include "scenarios/run/final_read.h"
 #include "scenarios/run/run_config.h"
-#include "scenarios/target/external_clients.h"
-#include "scenarios/target/operator.h"
-#include "scenarios/target/recovery_check.h"
-#include "scenarios/target/world.h"
-#include "scenarios/workloads/workloads.h"
+#include "scenarios/run/target/external_clients.h"
+#include "scenarios/run/target/operator.h"
+#include "scenarios/run/target/recovery_check.h"
+#include "scenarios/run/target/world.h"
+#include "scenarios/run/workloads/workloads.h"
+#include "sim/native/os/stopwatch.h"
 #include "sim/reseeding.h"
 #include "sim/trace_file.h"
 
@@ -193,7 +193,7 @@ private:
 };
 
 RunResult Run::go() {
-    const Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     simulation_.stop_at_livelock();
     reseed_in_time();
     for (const auto& make : options_.observers) {

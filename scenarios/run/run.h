@@ -67,7 +67,7 @@ protected:
     ~KafkaWorkload() = default;
 };
 
-/// Real nodes or clients that replace the simulated ones (see scenarios/real/).
+/// Real nodes or clients that replace the simulated ones (see scenarios/kafka/).
 struct RealProcesses {
     sim::Duration date_shift;  // The time from sim::kWallEpoch to the date at which the run starts.
     /// Creates the cluster and adds its hosts to the simulation, or returns an error message.

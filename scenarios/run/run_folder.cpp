@@ -5,8 +5,8 @@
 
 #include <system_error>
 
-#include "scenarios/os/output_file.h"
-#include "scenarios/os/permissions.h"
+#include "scenarios/plan/permissions.h"
+#include "sim/native/os/output_file.h"
 
 namespace assize::scenarios {
 
@@ -36,7 +36,7 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
         fs::remove(folder.path(), error);
     if (!error) fs::create_directories(folder.path(), error);
     if (auto made = outcome(folder.path(), "make", error); !made) {
-        if (!is_out_of_space(made.error())) return sim::Failure(std::move(made.error()));
+        if (!os::is_out_of_space(made.error())) return sim::Failure(std::move(made.error()));
         folder.error_ = made.error();
         return folder;
     }
@@ -50,9 +50,10 @@ sim::Result<RunFolder, std::string> RunFolder::create(const fs::path& out,
 }
 
 sim::Result<void, std::string> RunFolder::write(std::string_view file, std::string_view content) {
-    const auto written = OutputFile::create(path_of(file)).and_then([&](OutputFile&& output) {
-        return output.write(content);
-    });
+    const auto written =
+        os::OutputFile::create(path_of(file)).and_then([&](os::OutputFile&& output) {
+            return output.write(content);
+        });
     if (!written && !error_) error_ = written.error();
     return written;
 }

@@ -10,12 +10,12 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/batch/shrink/candidates.h"
-#include "scenarios/format/plan_file.h"
-#include "scenarios/format/read_scenario.h"
-#include "scenarios/generate/plan_of.h"
-#include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/os/input_file.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/format/read_scenario.h"
+#include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
+#include "scenarios/search/batch/shrink/candidates.h"
+#include "sim/native/os/input_file.h"
 
 namespace assize::scenarios {
 
@@ -53,7 +53,7 @@ inline rc::Seq<Plan> shrinks(const Plan& plan, Fixed fixed = Fixed::kNothing) {
 
 /// Reads a scenario file for the generators. Fails the property if the file is not valid.
 inline Scenario scenario_file(const std::string& path) {
-    const auto text = read_whole_file(path);
+    const auto text = os::read_whole_file(path);
     if (!text) RC_FAIL(text.error());
     const auto scenario = read_scenario(*text, path);
     if (!scenario) RC_FAIL(to_string(scenario.error()));

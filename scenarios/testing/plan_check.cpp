@@ -6,19 +6,20 @@
 #include <filesystem>
 #include <utility>
 
-#include "scenarios/batch/results/hunt_result.h"
-#include "scenarios/batch/results/plan_comment.h"
-#include "scenarios/batch/shrink/shrink.h"
-#include "scenarios/batch/workers/run_plans.h"
-#include "scenarios/format/plan_file.h"
-#include "scenarios/format/read_scenario.h"
-#include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/os/input_file.h"
-#include "scenarios/os/output_file.h"
-#include "scenarios/os/subprocess.h"
+#include "reports/words/quoting.h"
 #include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/format/read_scenario.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
 #include "scenarios/plan/property_names.h"
 #include "scenarios/plan/suggest.h"
+#include "scenarios/search/batch/results/hunt_result.h"
+#include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/batch/shrink/shrink.h"
+#include "scenarios/search/batch/workers/run_plans.h"
+#include "sim/native/os/input_file.h"
+#include "sim/native/os/output_file.h"
+#include "sim/native/os/subprocess.h"
 
 namespace assize::scenarios {
 
@@ -39,7 +40,7 @@ std::string explain_by_program(const std::filesystem::path& plan, const PlanChec
     if (!options.property.empty()) command.emplace_back("--strict");
     for (const std::string& id : options.caveats.allowed) command.push_back("--allow=" + id);
     for (const std::string& id : options.caveats.denied) command.push_back("--deny=" + id);
-    const auto finished = run_and_capture(command, StandardError::kDropped);
+    const auto finished = os::run_and_capture(command, os::StandardError::kDropped);
     if (!finished) return "";
     // Drop the last section, which lists paths and commands. The test's message lists them again
     // with the program's full path.
@@ -51,7 +52,7 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
                         const PlanCheckOptions& options) {
     const std::string text = commented_plan(shrunk.plan, shrunk.failure, note);
     const auto path = std::filesystem::absolute(options.folder) / "failure.toml";
-    if (const auto written = write_whole_file(path, text); !written) {
+    if (const auto written = os::write_whole_file(path, text); !written) {
         return failed_check(fmt::format("{}\n{}", text, written.error()));
     }
     const std::string story = explain_by_program(path, options);
@@ -60,9 +61,9 @@ PlanCheck keep_for_test(const Shrunk& shrunk, const std::string& note,
                                    : story + sentence_about(shrunk.failure) + "\n" + note);
     std::error_code ignored;
     check.report = std::filesystem::canonical(path.parent_path() / "latest/report.html", ignored);
-    check.reproduce =
-        fmt::format("{} replay {}{}", for_shell(options.program), for_shell(path.string()),
-                    policy_options(options.caveats, !options.property.empty()));
+    check.reproduce = fmt::format("{} replay {}{}", reports::for_shell(options.program),
+                                  reports::for_shell(path.string()),
+                                  policy_options(options.caveats, !options.property.empty()));
     if (!check.report.empty()) check.message += fmt::format("Report:     {}\n", check.report);
     check.message += fmt::format("Reproduce:  {}\n", check.reproduce);
     return check;
@@ -107,7 +108,7 @@ PlanCheck check_plan(const Plan& plan, const PlanCheckOptions& options) {
 }
 
 PlanCheck check_plan_file(const std::string& path, const PlanCheckOptions& options) {
-    const auto text = read_whole_file(path);
+    const auto text = os::read_whole_file(path);
     if (!text) return failed_check(text.error());
     const auto plan = is_plan(*text) ? read_plan(*text, path)
                                      : read_scenario(*text, path).map([](const Scenario& scenario) {

@@ -3,8 +3,8 @@
 #include <cstdint>
 #include <string>
 
-#include "scenarios/batch/shrink/candidates.h"
 #include "scenarios/plan/plan.h"
+#include "scenarios/search/batch/shrink/candidates.h"
 
 namespace assize::scenarios {
 

@@ -8,9 +8,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/os/private_folder.h"
-#include "scenarios/os/stopwatch.h"
-#include "scenarios/os/subprocess.h"
+#include "sim/native/os/private_folder.h"
+#include "sim/native/os/stopwatch.h"
+#include "sim/native/os/subprocess.h"
 #include "tests/bench/reports.h"
 
 namespace assize::bench {
@@ -51,17 +51,17 @@ std::int64_t fewest_runs_in(const std::filesystem::path& path) {
 
 /// Audits a cluster with two workers. Returns none if the audit fails.
 std::optional<Figures> timed_audit(int brokers, int topics, const std::string& limit) {
-    const auto folder = scenarios::make_private_folder();
+    const auto folder = os::make_private_folder();
     if (!folder) return std::nullopt;
     const std::filesystem::path input = **folder / "topics.txt";
     const std::filesystem::path output = **folder / "audit.json";
     std::ofstream(input) << described_topics(brokers, topics);
 
-    const scenarios::Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     const auto seconds = [&] { return static_cast<double>(stopwatch.elapsed_ns()) / 1e9; };
-    scenarios::ChildProcess audit;
+    os::ChildProcess audit;
     if (!audit.start({assize_program(), "audit", input, limit, "-j2", "--quiet", "--out", **folder},
-                     {.output = scenarios::StandardOutput::kToStandardError})) {
+                     {.output = os::StandardOutput::kToStandardError})) {
         return std::nullopt;
     }
     Figures figures{{"first_table_s", nullptr}};

@@ -2,7 +2,7 @@
 
 #include <benchmark/benchmark.h>
 
-#include "scenarios/os/machine_state.h"
+#include "sim/native/os/machine_state.h"
 #include "tests/bench/cluster_world.h"
 #include "tests/bench/transaction_world.h"
 
@@ -80,10 +80,10 @@ void register_cluster_benchmarks() {
 
 double resident_bytes_of_a_minute() {
     ClusterWorld world(Writing::kOneByOne);
-    const double before = static_cast<double>(scenarios::resident_memory_bytes()) -
+    const double before = static_cast<double>(os::resident_memory_bytes()) -
                           static_cast<double>(world.memory_of_disks());
     world.write_and_read_for(60_s);
-    return static_cast<double>(scenarios::resident_memory_bytes()) -
+    return static_cast<double>(os::resident_memory_bytes()) -
            static_cast<double>(world.memory_of_disks()) - before;
 }
 

@@ -8,7 +8,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/generate/swarm/swarm.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
 #include "tests/bench/cluster_bench.h"
 #include "tests/bench/failover_world.h"
 #include "tests/bench/group_world.h"

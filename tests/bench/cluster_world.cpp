@@ -6,7 +6,7 @@
 
 #include "model/client/admin/admin.h"
 #include "scenarios/plan/secured_cluster.h"
-#include "scenarios/target/logins.h"
+#include "scenarios/run/target/logins.h"
 #include "sim/disk/disk.h"
 #include "sim/invariant.h"
 

@@ -6,8 +6,8 @@
 #include "model/client/admin/admin.h"
 #include "model/client/consumer.h"
 #include "model/config/parse.h"
-#include "scenarios/os/stopwatch.h"
 #include "sim/invariant.h"
+#include "sim/native/os/stopwatch.h"
 
 namespace assize::bench {
 
@@ -93,7 +93,7 @@ void GroupWorld::await_assignment(std::size_t partitions) {
 RebalanceCost measure_rebalance(std::int32_t members, const std::string& protocol) {
     GroupWorld world(members, protocol);
     const sim::Duration before = world.now();
-    const scenarios::Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     world.add_last_member();
     return {.members = members,
             .virtual_time = world.now() - before,

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
-#include "scenarios/os/private_folder.h"
-#include "scenarios/os/subprocess.h"
+#include "sim/native/os/private_folder.h"
+#include "sim/native/os/subprocess.h"
 #include "tests/bench/reports.h"
 
 namespace assize::bench {
@@ -15,7 +15,7 @@ constexpr const char* kClocksOfKafka[] = {"virtual", "real"};
 
 /// Returns the verdict, or null if the run did not pass.
 Figures run_leader_crash(std::string_view clock, int seed) {
-    const auto folder = scenarios::make_private_folder().value();
+    const auto folder = os::make_private_folder().value();
     std::vector<std::string> command{
         assize_program(),
         "run",
@@ -27,7 +27,7 @@ Figures run_leader_crash(std::string_view clock, int seed) {
         "--out=" + folder->string(),
         R"(--set=cluster={brokers=3,roles="combined",timeouts="short"})"};
     if (clock == "real") command.emplace_back("--real-time");
-    const auto run = scenarios::run_and_capture(command);
+    const auto run = os::run_and_capture(command);
     return run && run->exit_status == 0 ? Figures::parse(run->standard_output) : Figures();
 }
 

@@ -17,9 +17,9 @@
 #include "model/wire/messages/metadata.h"
 #include "model/wire/messages/produce.h"
 #include "model/wire/record_batch_builder.h"
-#include "scenarios/os/private_folder.h"
-#include "scenarios/real/nodes/nodes.h"
-#include "scenarios/real/proxy/proxy.h"
+#include "scenarios/kafka/nodes/nodes.h"
+#include "scenarios/kafka/proxy/proxy.h"
+#include "sim/native/os/private_folder.h"
 #include "sim/network/network.h"
 #include "tests/bench/reports.h"
 
@@ -66,15 +66,14 @@ model::wire::ProduceRequest produce_of_one_record() {
 template <class Trip>
 void time_turn(std::vector<std::int64_t>& times, Trip trip) {
     for (int count = 0; count < kTripsInTurn; ++count) {
-        const scenarios::Stopwatch clock;
+        const os::Stopwatch clock;
         trip();
         times.push_back(clock.elapsed_ns());
     }
 }
 
 /// Calls as a JVM does: it writes, waits in a selector, and reads. Returns false without an answer.
-bool call_from_thread(const scenarios::OwnedDescriptor& socket,
-                      std::span<const std::byte> request) {
+bool call_from_thread(const os::OwnedDescriptor& socket, std::span<const std::byte> request) {
     if (send(socket.get(), request.data(), request.size(), MSG_NOSIGNAL) != std::ssize(request))
         return false;
     std::array<std::byte, 4096> response;
@@ -85,7 +84,7 @@ bool call_from_thread(const scenarios::OwnedDescriptor& socket,
 }
 
 /// Waits until the node takes records.
-void create_topic(sim::Fiber& fiber, scenarios::EventLoop& loop, const real::RealAddress& node) {
+void create_topic(sim::Fiber& fiber, supervisor::EventLoop& loop, const real::RealAddress& node) {
     namespace wire = model::wire;
     const wire::CreateTopicsRequest create{.topics = {{"t", 1, 1}}};
     for (const auto end = fiber.after(120_s); fiber.now() < end.instant(); fiber.sleep(200_ms)) {
@@ -100,10 +99,11 @@ void create_topic(sim::Fiber& fiber, scenarios::EventLoop& loop, const real::Rea
 /// The fiber is the simulated client. A thread has the other two paths, while the loop goes on.
 void measure_paths(sim::Fiber& fiber, const real::Addresses& addresses, sim::Connection& client,
                    RoundTrips& trips) {
-    using scenarios::serve::begin_connecting;
+    using os::begin_connecting;
     const std::uint16_t port = addresses.port(real::Service::kBroker);
-    const auto direct = begin_connecting(addresses.own_address(kProxiedNode), port);
-    const auto relayed = begin_connecting(addresses.address_for(kProxiedNode, kProxiedNode), port);
+    const auto direct = os::begin_connecting(addresses.own_address(kProxiedNode), port);
+    const auto relayed =
+        os::begin_connecting(addresses.address_for(kProxiedNode, kProxiedNode), port);
     for (int turn = -kTurnsToWarmUp; turn < kTurnsMeasured; ++turn) {
         if (turn == 0) trips = {trips.name, trips.request};
         time_turn(trips.from_client, [&] {
@@ -154,7 +154,7 @@ Figures measure_with(real::Nodes& nodes) {
     const sim::LinkProfile link{.latency =
                                     sim::LatencyDistribution::fixed(0_s)};  // As in run_on_kafka().
     sim::Simulation simulation({.link = link});
-    scenarios::EventLoop loop(simulation);
+    supervisor::EventLoop loop(simulation);
     const auto proxy = or_throw(real::Proxy::open(loop, addresses));
     const auto end = [](sim::Simulation* ending) { ending->end(); };
     const std::unique_ptr<sim::Simulation, decltype(end)> ends_first(&simulation);
@@ -202,7 +202,7 @@ std::optional<Figures> measure_proxy() {
         const auto cluster = model::ClusterConfig::combined(1);
         const auto kafka =
             or_throw(real::find_distribution(real::default_kafka_for(cluster), cluster));
-        const auto folder = or_throw(scenarios::make_private_folder());
+        const auto folder = or_throw(os::make_private_folder());
         return measure_with(*or_throw(real::Nodes::prepare(kafka, cluster, *folder)));
     } catch (const std::runtime_error& error) {
         fmt::print(stderr, "the proxy was not measured: {}\n", error.what());

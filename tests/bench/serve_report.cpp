@@ -19,9 +19,9 @@
 #include <thread>
 #include <vector>
 
-#include "scenarios/os/stopwatch.h"
-#include "scenarios/os/subprocess.h"
-#include "scenarios/tools/serve/http/client.h"
+#include "scenarios/serve/http/client.h"
+#include "sim/native/os/stopwatch.h"
+#include "sim/native/os/subprocess.h"
 #include "tests/bench/reports.h"
 
 namespace assize::bench {
@@ -31,7 +31,7 @@ namespace {
 constexpr int kServedRecords = 200'000;
 constexpr int kClientPatienceMs = 60'000;
 
-double seconds_on(const scenarios::Stopwatch& stopwatch) {
+double seconds_on(const os::Stopwatch& stopwatch) {
     return static_cast<double>(stopwatch.elapsed_ns()) / 1e9;
 }
 
@@ -128,7 +128,7 @@ public:
 
     /// Returns the seconds until so many records of 100 bytes are acknowledged.
     double write(int records) {
-        const scenarios::Stopwatch stopwatch;
+        const os::Stopwatch stopwatch;
         std::string value(100, 'x');
         written_ = 0;
         for (int i = 0; i < records; ++i) {
@@ -144,7 +144,7 @@ public:
 
     /// Returns the seconds until so many records are read.
     double read(int records) {
-        const scenarios::Stopwatch stopwatch;
+        const os::Stopwatch stopwatch;
         rd_kafka_consume_start(topic_, 0, 0);
         while (records > 0) {
             rd_kafka_message_t* message = rd_kafka_consume(topic_, 0, kClientPatienceMs);
@@ -197,11 +197,11 @@ void add_records_per_second(const ServeProcess& cluster, Figures& figures) {
 
 Figures figures_in_real_time() {
     Figures figures;
-    const scenarios::Stopwatch starting;
+    const os::Stopwatch starting;
     const ServeProcess cluster("");
     figures["start_ms"] = seconds_on(starting) * 1000;
     const double cpu_before = cluster.cpu_seconds();
-    const scenarios::Stopwatch idling;
+    const os::Stopwatch idling;
     sleep(3);
     figures["idle_percent"] = (cluster.cpu_seconds() - cpu_before) / seconds_on(idling) * 100;
     figures["round_trip_acks_all_ms"] = round_trip_ms(cluster, "all");
@@ -230,7 +230,7 @@ double speed_with_busy_producer() {
     Rdkafka producer(RD_KAFKA_PRODUCER, cluster, {{"linger.ms", "0"}});
     producer.write(1);
     const std::int64_t first_ms = producer.timestamp_ms();
-    const scenarios::Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     while (seconds_on(stopwatch) < 3) producer.write(1);
     return static_cast<double>(producer.timestamp_ms() - first_ms) / 1000 / seconds_on(stopwatch);
 }
@@ -239,7 +239,7 @@ double speed_with_busy_producer() {
 double seconds_of_request(scenarios::http::Client& client, const std::string& method,
                           const std::string& path, const std::string& body = "",
                           std::string_view expected = "") {
-    const scenarios::Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     const auto reply = client.send(method, path, body);
     if (!reply || reply->status != 200 || reply->body.find(expected) == std::string::npos)
         throw std::runtime_error(fmt::format("{} {} failed", method, path));
@@ -264,7 +264,7 @@ void add_steering(Figures& figures) {
 Figures figures_of_fixture() {
     const auto script =
         std::filesystem::read_symlink("/proc/self/exe").replace_filename("assize-bench-fixture");
-    const auto done = scenarios::run_and_capture({script.string(), assize_program()});
+    const auto done = os::run_and_capture({script.string(), assize_program()});
     if (!done || done->exit_status != 0) throw std::runtime_error(script.string() + " failed");
     return Figures::parse(done->standard_output);
 }

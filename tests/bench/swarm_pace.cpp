@@ -1,15 +1,15 @@
 #include "tests/bench/swarm_pace.h"
 
-#include "scenarios/batch/workers/workers.h"
-#include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/os/stopwatch.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
+#include "scenarios/search/batch/workers/workers.h"
+#include "sim/native/os/stopwatch.h"
 
 namespace assize::bench {
 
 Pace pace_of_swarm(std::span<const std::uint64_t> seeds, int workers) {
     scenarios::Workers pool({.count = workers},
                             [](std::uint64_t seed) { return scenarios::draw_plan(seed); });
-    const scenarios::Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     sim::Duration virtual_time = sim::Duration::zero();
     std::size_t taken = 0;
     const auto take = [&] {

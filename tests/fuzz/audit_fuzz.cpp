@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/audit/read/read_files.h"
 #include "sim/invariant.h"
 #include "tests/fuzz/fuzz_target.h"
 

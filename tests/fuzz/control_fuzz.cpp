@@ -1,8 +1,8 @@
 // Reads arbitrary bytes as the body of POST /api/faults.
 
-#include "scenarios/format/fault_json.h"
-#include "scenarios/format/read_scenario.h"
-#include "scenarios/tools/serve/http/message.h"
+#include "scenarios/plan/format/fault_json.h"
+#include "scenarios/plan/format/read_scenario.h"
+#include "scenarios/serve/http/message.h"
 #include "sim/invariant.h"
 #include "tests/fuzz/fuzz_target.h"
 

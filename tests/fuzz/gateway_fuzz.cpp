@@ -8,10 +8,10 @@
 #include <utility>
 
 #include "scenarios/run/run.h"
-#include "scenarios/tools/serve/gateway/real_clients.h"
-#include "scenarios/tools/serve/live/client_socket.h"
-#include "scenarios/tools/serve/live/secret_filter.h"
-#include "scenarios/tools/serve/plan_with_listeners.h"
+#include "scenarios/serve/gateway/real_clients.h"
+#include "scenarios/serve/plan_with_listeners.h"
+#include "scenarios/serve/sockets/client_socket.h"
+#include "scenarios/serve/sockets/secret_filter.h"
 #include "sim/simulation.h"
 #include "tests/fuzz/fuzz_target.h"
 
@@ -34,8 +34,8 @@ Session session_of(const std::uint8_t* data, std::size_t size) {
     std::array<int, 2> ends{};
     const int failure = socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0, ends.data());
     INVARIANT(failure == 0, "there are sockets");
-    const OwnedDescriptor client(ends[0]);
-    serve::ClientSocket served(OwnedDescriptor(ends[1]), kBytesMax);
+    const os::OwnedDescriptor client(ends[0]);
+    serve::ClientSocket served(os::OwnedDescriptor(ends[1]), kBytesMax);
     send(client.get(), data, std::min(size, kBytesMax), 0);
     served.on_ready(POLLIN);
 

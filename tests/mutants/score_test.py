@@ -41,7 +41,7 @@ class Score(unittest.TestCase):
         for name in NAMES:
             self.write(f"tests/mutants/set/{name}.patch", patch_of(name))
         self.write("tests/mutants/set/left_out.toml", 'harmless = "only a metric differs"\n')
-        attempt = "scenarios/batch/attempt.cpp"  # skip_runs.patch has to apply to it.
+        attempt = "scenarios/search/batch/attempt.cpp"  # skip_runs.patch has to apply to it.
         self.write(attempt, (HERE.parents[1] / attempt).read_text())
         for file in ("score.py", "mutant.h", "skip_runs.patch"):
             shutil.copy(HERE / file, self.root / "tests/mutants")

@@ -2,7 +2,8 @@
 assize_script_test(peers_jars SCRIPT kafka_jars.py LABEL peers)
 set_tests_properties(peers_jars PROPERTIES FIXTURES_SETUP kafka_jars TIMEOUT 1800)
 
-set(modules "${PROJECT_SOURCE_DIR}/tests/serve:${PROJECT_SOURCE_DIR}/tests/scenarios/audit/live")
+set(shared "${PROJECT_SOURCE_DIR}/tests/scenarios")
+set(modules "${shared}/serve:${shared}/audit/live")
 string(APPEND modules ":${PROJECT_SOURCE_DIR}/tests/scenarios/ordinary")
 foreach(name IN ITEMS audit confirm java_clients junit real_hunt real_nodes real_view security
                       streams virtual_applications virtual_time)

@@ -4,7 +4,7 @@
     kafka_jars.py       fetches the jars unless they are there, and prints their folder
 
 Maven fetches a release once, into ~/.cache/assize/jars-VERSION (or below XDG_CACHE_HOME).
-`assize run --on` has the same folder, lock and pom.xml: scenarios/real/nodes/distribution.cpp.
+`assize run --on` has the same folder, lock and pom.xml: scenarios/kafka/nodes/distribution.cpp.
 ASSIZE_KAFKA_JARS may name a folder that has the jars already, such as libs/ of a distribution.
 """
 
@@ -18,7 +18,7 @@ from pathlib import Path
 
 VERSION = "4.4.0"
 HERE = Path(__file__).resolve().parent
-POM = HERE.parents[1] / "scenarios/real/nodes/pom.xml"
+POM = HERE.parents[1] / "scenarios/kafka/nodes/pom.xml"
 GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies"
 
 

@@ -1,14 +1,7 @@
 assize_test_headers(
   assize_tools nlohmann/json.hpp rapidcheck/gtest.h model/facts.h reports/trace/event_log.h
-  scenarios/batch/attempt.h scenarios/format/read_scenario.h scenarios/generate/plan_of.h
-  scenarios/run/run.h)
-
-# The guest has no sanitizer, because the runtime of a sanitizer makes system calls of its own.
-add_executable(supervisor_guest)
-assize_unit(supervisor_guest guest HOT supervisor/guest.cpp)
-target_include_directories(supervisor_guest PRIVATE "${PROJECT_SOURCE_DIR}")
-target_compile_options(supervisor_guest PRIVATE -pthread -fno-sanitize=all)
-target_link_options(supervisor_guest PRIVATE -pthread -fno-sanitize=all)
+  scenarios/search/batch/attempt.h scenarios/plan/format/read_scenario.h
+  scenarios/plan/generate/plan_of.h scenarios/run/run.h)
 
 # same_result_test.py runs this program with each of its cases.
 assize_test_program(scenario_in_gtest ordinary/scenario_in_gtest.cpp)
@@ -48,24 +41,24 @@ assize_test(
        "LimitGuardDeathTest.ends_a_loop_that_never_waits"
        "ScenarioLibrary.makes_plans_*"
        "Shrink.leaves_what_*")
-add_dependencies(scenarios_test supervisor_guest)
 assize_test_library(assize_cluster_world HOT ../bench/cluster_world.cpp)
-assize_unit(scenarios_test tools audit cli confirm real serve supervisor)
-assize_unit(scenarios_test plans app_hunt format hunt)
+assize_unit(scenarios_test tools audit cli search/confirm kafka serve)
+assize_unit(scenarios_test plans plan search)
 assize_unit(scenarios_test runs . ../bench/cluster_world_test.cpp)
 
 set(program $<TARGET_FILE:assize>)
 assize_script_test(explanations SCRIPT ordinary/explanations_test.py LABEL cli ARGUMENTS ${program}
                    SLOW "*.test_changes_are_combined_*"
                         "*.test_many_*")
-assize_script_test(operations SCRIPT advice/operations_test.py LABEL cli ARGUMENTS ${program}
+assize_script_test(operations SCRIPT run/experiments/operations_test.py LABEL cli
+                   ARGUMENTS ${program}
                    SLOW "*.test_a_skipped_poison_*"
                         "*.test_a_slow_consumer_*"
                         "*.test_the_other_fixes_*")
 assize_script_test(ordinary_use SCRIPT ordinary/ordinary_use_test.py LABEL cli ARGUMENTS ${program}
                    SLOW "Limits.test_a_hunt_shrinks_*")
-assize_script_test(outages SCRIPT advice/outages_test.py LABEL cli ARGUMENTS ${program})
-assize_script_test(real_cluster SCRIPT real/real_cluster_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(outages SCRIPT run/experiments/outages_test.py LABEL cli ARGUMENTS ${program})
+assize_script_test(real_cluster SCRIPT kafka/real_cluster_test.py LABEL cli ARGUMENTS ${program})
 assize_script_test(same_result SCRIPT ordinary/same_result_test.py LABEL cli
                    ARGUMENTS ${program} $<TARGET_FILE:scenario_in_gtest>
                    SLOW "*.test_pytest"
@@ -79,3 +72,4 @@ assize_script_test(swarm_opinion SCRIPT ordinary/swarm_opinion_test.py LABEL cli
                    ARGUMENTS ${program} SLOW "*.test_many_*")
 add_subdirectory(audit)
 add_subdirectory(cli)
+add_subdirectory(serve)

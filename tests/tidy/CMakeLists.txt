@@ -6,14 +6,14 @@ assize_script_test(each_guard_has_an_invariant SCRIPT guards_test.py LABEL house
 # All headers of the libraries. Also the sources of sim/, which is the base of all others.
 assize_files(sim_sources .cpp ../../sim)
 set(alone "$<JOIN:${sim_sources},\n>\n")
-foreach(library sim model checkers reports scenarios)
+foreach(library sim native model checkers reports)
   string(APPEND alone "$<JOIN:$<TARGET_PROPERTY:assize_${library},HEADER_SET>,\n>\n")
 endforeach()
 get_property(event_headers GLOBAL PROPERTY ASSIZE_EVENT_HEADERS)
 string(APPEND alone "$<JOIN:${event_headers},\n>\n")
-assize_files(tool_headers .h ../../scenarios/console ../../scenarios/tools)
-list(JOIN tool_headers "\n" tool_headers)
-string(APPEND alone "${tool_headers}\n")
+assize_files(scenario_headers .h ../../scenarios)
+list(JOIN scenario_headers "\n" scenario_headers)
+string(APPEND alone "${scenario_headers}\n")
 file(GENERATE OUTPUT alone.txt CONTENT "${alone}")
 assize_script_test(
   headers_compile_alone SCRIPT headers.py LABEL house_slow ARGUMENTS

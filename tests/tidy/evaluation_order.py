@@ -37,7 +37,7 @@ def main(build: str) -> int:
         if len(mistakes(planted.name, "--")) != 2:
             sys.exit("the query does not find the two planted mistakes")
     units = [unit["file"] for unit in json.loads(Path(build, "compile_commands.json").read_text())
-             if re.search(r"/assize_(sim|model|checkers|reports|scenarios|tools)\.dir/units/",
+             if re.search(r"/assize_(sim|native|model|checkers|reports|scenarios|tools)\.dir/units",
                           unit["command"])]
     with ThreadPoolExecutor(build_jobs()) as pool:
         found = set().union(*pool.map(lambda unit: mistakes("-p", build, unit), units))

@@ -11,8 +11,9 @@ from pathlib import Path
 from cpp_source import CppSource
 
 # The code that emits events. Its literals, enumerators and tables contain the words of events.
-EMITTERS = ("sim/", "model/", "scenarios/faults/", "scenarios/plan/", "scenarios/run/",
-            "scenarios/workloads/", "scenarios/tools/serve/recorder/")
+EMITTERS = ("sim/", "model/", "scenarios/plan/", "scenarios/run/", "scenarios/serve/recorder/")
+SILENT = ("sim/native/", "scenarios/plan/format/", "scenarios/plan/generate/",
+          "scenarios/run/experiments/", "scenarios/run/monitor/")
 # This code reads the histories of other tools, and no events.
 NOT_OF_EVENTS = "checkers/jepsen/"
 
@@ -45,7 +46,7 @@ class Vocabulary:
                 self._words.update(_WORD.findall(text))
 
     def learn(self, path: str, source: CppSource) -> None:
-        if not path.startswith(EMITTERS):
+        if not (path.startswith(EMITTERS) and not path.startswith(SILENT)):
             return
         for literal in _LITERAL.finditer(source.code):
             self._words.update(_WORD.findall(text_of(source, literal)))

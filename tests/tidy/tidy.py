@@ -64,7 +64,7 @@ MODEL_ROOMS = {
 }
 
 # Within these folders: the subfolders and the files beside them (without suffix), lowest first.
-# Each may include itself and those before it; "a+b" is one layer.
+# Each may include itself and those before it; "a+b" is one layer, and "." means all those files.
 LAYERS = {
     "checkers": ["core+verdict+caveat_list", "lead", "effects", "jepsen", "state", "invariants",
                  "properties", "contract", "caveats", "explain", "verdict_inputs", "decision",
@@ -72,32 +72,34 @@ LAYERS = {
     "checkers/caveats": ["matching+trackers", "catalogue"],
     "reports": ["trace", "words", "outline", "timeline", "drawing", "document", "story", "json",
                 "html", "live"],
-    "scenarios": ["os", "supervisor", "plan", "generate", "format", "target", "workloads", "faults",
-                  "run", "experiments", "monitor", "batch", "real", "testing", "console", "tools",
-                  "cli"],
-    "scenarios/tools": ["run", "info", "check", "serve", "inspect", "hunt", "audit", "sweep",
-                        "confirm", "real_hunt"],
+    "sim": [".+disk+kernel+network+sync", "native"],
+    "sim/native": ["os", "supervisor"],
+    "scenarios": ["plan", "run", "kafka", "console", "launch", "serve", "search", "testing",
+                  "audit", "cli"],
+    "scenarios/plan": [".+faults+records", "generate", "format"],
+    "scenarios/run": ["target", "workloads", "faults", ".", "experiments", "monitor"],
+    "scenarios/search": ["batch", "hunt", "sweep", "confirm", "real_hunt"],
 }
 
 # Exceptions: the rule, the path or folder, and the reason.
 PLACES = [
     ("wall clock", "tests/bench/", "a benchmark measures real time"),
     ("wall clock", "tests/conformance/real/socket_cluster.cpp", "a real node has the real date"),
-    ("wall clock", "scenarios/os/stopwatch.cpp", "real durations and dates, outside a trace"),
-    ("wall clock", "scenarios/os/machine_state.cpp", "the logs of real nodes have its times"),
+    ("wall clock", "sim/native/os/stopwatch.cpp", "real durations and dates, outside a trace"),
+    ("wall clock", "sim/native/os/machine_state.cpp", "the logs of real nodes have its times"),
     *((rule, place, "the supervisor replaces the clocks and the random bytes of real programs")
       for rule in ("wall clock", "random", "thread")
-      for place in ("scenarios/supervisor/", "tests/scenarios/supervisor/")),
-    ("wall clock", "scenarios/tools/run/limits.", "a timer ends a run that makes no progress"),
+      for place in ("sim/native/supervisor/", "tests/sim/native/supervisor/")),
+    ("wall clock", "scenarios/launch/limits.", "a timer ends a run that makes no progress"),
     ("wall clock", "tests/scenarios/cli/limit_guard_test.cpp", "that timer counts processor time"),
     *((rule, place, "HTTP clients have threads and deadlines, outside the simulation")
       for rule in ("thread", "wall clock")
-      for place in ("scenarios/tools/serve/http/", "scenarios/tools/serve/live/mailbox.cpp")),
-    ("thread", "scenarios/tools/serve/app/virtual_time_runner.",
+      for place in ("scenarios/serve/http/", "scenarios/serve/sockets/mailbox.cpp")),
+    ("thread", "scenarios/serve/app/virtual_time_runner.",
      "a thread has only one simulation, and the two threads take turns"),
     ("thread", "tests/bench/serve_report.cpp", "a page polls while a producer writes"),
     ("thread", "tests/bench/proxy_report.cpp", "a caller stands for a JVM beside the loop"),
-    ("random", "scenarios/tools/serve/http/access.cpp", "the token must not follow from the seed"),
+    ("random", "scenarios/serve/http/access.cpp", "the token must not follow from the seed"),
     ("floating point", "model/wire/float64.h", "Kafka sends quotas so; they become integers"),
     ("wall clock", "sim/kernel/boost_algorithm.", "Boost asks for the type; it is not read"),
     *((f"word {word}", place, reason) for words, place, reason in (
@@ -214,6 +216,9 @@ def check_includes(path: str, source: CppSource) -> Iterator[Finding]:
                           "write the path from the repository root")
         if include.path.split("/")[0] not in MAY_INCLUDE:
             continue
+        if folder == "model" and include.path.startswith("sim/native/"):
+            yield Finding(path, include.line, f"forbidden include {include.path}; the model "
+                          "must not use the real operating system")
         if not any(include.path.startswith(prefix) for prefix in allowed):
             yield Finding(path, include.line, f"forbidden include {include.path}; "
                           f"{folder} may include only {', '.join(allowed)}")
@@ -243,8 +248,9 @@ def check_rooms(path: str, source: CppSource) -> Iterator[Finding]:
 
 def layer_of(folder: str, path: str) -> int | None:
     """Returns the position of a file in LAYERS[folder], or None if its subfolder is not listed."""
-    entry = Path(path.removeprefix(folder + "/").split("/")[0]).stem
-    return next((at for at, names in enumerate(LAYERS[folder]) if entry in names.split("+")), None)
+    first, *rest = path.removeprefix(folder + "/").split("/")
+    own = {first} if rest else {Path(first).stem, "."}
+    return next((at for at, names in enumerate(LAYERS[folder]) if own & {*names.split("+")}), None)
 
 
 def check_layers(path: str, source: CppSource) -> Iterator[Finding]:

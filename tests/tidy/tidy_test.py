@@ -183,7 +183,7 @@ class Planted(unittest.TestCase):
     def test_randomness_of_others_is_caught(self):
         for use in ("std::mt19937_64 engine;", "std::uniform_int_distribution<int> d(1, 6);",
                     "std::ranges::shuffle(v, engine);", "int n = rand();", "#include <random>"):
-            self.assert_caught("scenarios/os/a.cpp", use, 1, "random")
+            self.assert_caught("scenarios/plan/a.cpp", use, 1, "random")
 
     def test_an_unordered_container_is_caught(self):
         self.assert_caught("sim/a.cpp", "std::unordered_map<int, int> m;", 1, "unordered")
@@ -210,7 +210,8 @@ class Planted(unittest.TestCase):
             ("checkers/core/a.cpp", "sim/random.h"),
             ("checkers/core/a.cpp", "model/leader.h"),
             ("reports/trace/a.cpp", "checkers/order.h"),
-            ("scenarios/os/a.cpp", "tests/world.h"),
+            ("scenarios/plan/a.cpp", "tests/world.h"),
+            ("model/a.cpp", "sim/native/os/stopwatch.h"),
             ("model/wire/a.cpp", "model/log/partition_log.h"),
             ("model/client/producer/a.cpp", "model/broker/broker.h"),
             ("model/controller/kraft/a.cpp", "model/rpc/client.h"),
@@ -232,7 +233,7 @@ class Planted(unittest.TestCase):
             ("checkers/core/a.cpp", "sim/trace.h"),
             ("checkers/core/a.cpp", "model/facts.h"),
             ("reports/trace/a.cpp", "sim/facts.h"),
-            ("scenarios/os/a.cpp", "reports/page.h"),
+            ("scenarios/plan/a.cpp", "reports/page.h"),
             ("tests/a.cpp", "scenarios/plan/plan.h"),
             ("sim/a.cpp", "vector"),
         ):
@@ -246,7 +247,7 @@ class Planted(unittest.TestCase):
                               ("checkers/verdict", "checkers/check"),
                               ("checkers/contract/a", "checkers/caveats/catalogue/b"),
                               ("reports/trace/a", "reports/html/b"),
-                              ("scenarios/plan/a", "scenarios/format/b")):
+                              ("scenarios/plan/a", "scenarios/plan/format/b")):
             self.assert_caught(f"{lower}.cpp", f'#include "{higher}.h"\n', 1, "upward include")
             self.assert_clean(f"{higher}.cpp", f'#include "{lower}.h"\n')
 

@@ -90,7 +90,7 @@ struct AdviceRow {
 inline constexpr std::nullopt_t kAnyProperty = std::nullopt;
 
 /// Returns the whole table. Rows for the same impact are in the order in which a report lists their
-/// advice. Each row is tested by tests/scenarios/advice.
+/// advice. Each row is tested by tests/scenarios/run/experiments.
 std::vector<AdviceRow> advice_table();
 
 // The parts of the table.
@@ -108,7 +108,8 @@ void add_advice_for_causes(std::vector<Advice>& advice, const Situation& situati
 /// Appends the changes that may prevent or shorten the outages of a run, starting with
 /// the longest outage. Skips a change if `advice` already changes the same key in the same place.
 /// Never proposes a change that risks records to gain availability, such as unclean elections or
-/// min.insync.replicas=1. Each row of the outage table is tested by tests/scenarios/advice.
+/// min.insync.replicas=1. Each row of the outage table is tested by
+/// tests/scenarios/run/experiments.
 void add_advice_for_outages(std::vector<Advice>& advice, const Situation& situation);
 
 }  // namespace assize::checkers::advice_rules

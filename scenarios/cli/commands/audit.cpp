@@ -1,6 +1,6 @@
+#include "scenarios/audit/audit_command.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/os/permissions.h"
-#include "scenarios/tools/audit/audit_command.h"
+#include "scenarios/plan/permissions.h"
 
 namespace assize::scenarios {
 

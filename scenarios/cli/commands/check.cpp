@@ -1,5 +1,5 @@
+#include "scenarios/cli/check/check_command.h"
 #include "scenarios/cli/command.h"
-#include "scenarios/tools/check/check_command.h"
 
 namespace assize::scenarios {
 

@@ -1,6 +1,6 @@
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/real/nodes/distribution.h"
-#include "scenarios/tools/confirm/confirm_command.h"
+#include "scenarios/kafka/nodes/distribution.h"
+#include "scenarios/search/confirm/confirm_command.h"
 
 namespace assize::scenarios {
 

@@ -1,4 +1,4 @@
-#include "scenarios/tools/hunt/corpus.h"
+#include "scenarios/search/hunt/corpus.h"
 #include "scenarios/cli/shared_options.h"
 
 namespace assize::scenarios {

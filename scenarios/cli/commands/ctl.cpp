@@ -1,5 +1,5 @@
 #include "scenarios/cli/command.h"
-#include "scenarios/tools/serve/ctl_command.h"
+#include "scenarios/serve/ctl_command.h"
 
 namespace assize::scenarios {
 

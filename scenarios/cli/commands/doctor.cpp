@@ -1,5 +1,5 @@
 #include "scenarios/cli/command.h"
-#include "scenarios/tools/info/info_commands.h"
+#include "scenarios/cli/info/info_commands.h"
 
 namespace assize::scenarios {
 

@@ -1,7 +1,7 @@
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/tools/hunt/hunt_command.h"
-#include "scenarios/tools/hunt/mpi/mpi_ranks.h"
-#include "scenarios/tools/real_hunt/real_hunt.h"
+#include "scenarios/search/hunt/hunt_command.h"
+#include "scenarios/search/hunt/mpi/mpi_ranks.h"
+#include "scenarios/search/real_hunt/real_hunt.h"
 
 namespace assize::scenarios {
 

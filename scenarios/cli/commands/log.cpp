@@ -1,5 +1,5 @@
 #include "scenarios/cli/command.h"
-#include "scenarios/tools/inspect/events.h"
+#include "scenarios/cli/inspect/events.h"
 
 namespace assize::scenarios {
 

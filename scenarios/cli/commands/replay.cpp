@@ -1,4 +1,4 @@
-#include "scenarios/tools/inspect/replay.h"
+#include "scenarios/cli/inspect/replay.h"
 #include "scenarios/cli/shared_options.h"
 
 namespace assize::scenarios {

@@ -1,4 +1,4 @@
-#include "scenarios/tools/confirm/run_on_kafka.h"
+#include "scenarios/search/confirm/run_on_kafka.h"
 #include "scenarios/cli/commands/run/run.h"
 
 namespace assize::scenarios {

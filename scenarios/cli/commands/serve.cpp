@@ -1,7 +1,7 @@
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/tools/confirm/run_on_kafka.h"
-#include "scenarios/tools/serve/plan_with_listeners.h"
-#include "scenarios/tools/serve/session_loop.h"
+#include "scenarios/search/confirm/run_on_kafka.h"
+#include "scenarios/serve/plan_with_listeners.h"
+#include "scenarios/serve/session_loop.h"
 
 namespace assize::scenarios {
 

@@ -1,6 +1,6 @@
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/format/units.h"
-#include "scenarios/tools/hunt/shrink_command.h"
+#include "scenarios/plan/format/units.h"
+#include "scenarios/search/hunt/shrink_command.h"
 
 namespace assize::scenarios {
 

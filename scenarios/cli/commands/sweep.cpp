@@ -1,5 +1,5 @@
 #include "scenarios/cli/shared_options.h"
-#include "scenarios/tools/sweep/sweep_command.h"
+#include "scenarios/search/sweep/sweep_command.h"
 
 namespace assize::scenarios {
 

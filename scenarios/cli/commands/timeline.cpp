@@ -1,4 +1,4 @@
-#include "scenarios/tools/inspect/timeline.h"
+#include "scenarios/cli/inspect/timeline.h"
 #include "scenarios/cli/command.h"
 
 namespace assize::scenarios {

@@ -1,5 +1,5 @@
 #include "scenarios/cli/command_line.h"
-#include "scenarios/real/real_run.h"
+#include "scenarios/kafka/real_run.h"
 
 int main(int argc, char** argv) {
     using namespace assize::scenarios;

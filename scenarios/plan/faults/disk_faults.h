@@ -20,7 +20,7 @@ struct Disk {
     Target target;
     sim::DiskFault fault;
     /// Declares only the target. The keys for `fault` depend on each other, so DiskTable in
-    /// scenarios/format/action_tables.cpp defines them.
+    /// scenarios/plan/format/action_tables.cpp defines them.
     static void keys(auto add) {
         add(Key<&Disk::target, as::Target>{"target", "the node with that disk", kRequired});
     }

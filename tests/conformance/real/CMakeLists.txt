@@ -7,6 +7,6 @@ assize_script_test(conformance_random SCRIPT conformance_real_test.py LABEL conf
                    ARGUMENTS ${programs} WithServe)
 assize_script_test(peers_conformance SCRIPT conformance_real_test.py LABEL peers ARGUMENTS
                    ${programs} WithKafka)
-set_tests_properties(conformance_random peers_conformance
-                     PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/serve")
+set_tests_properties(conformance_random peers_conformance PROPERTIES
+                     ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/scenarios/serve")
 set_tests_properties(peers_conformance PROPERTIES FIXTURES_REQUIRED kafka_jars TIMEOUT 900)

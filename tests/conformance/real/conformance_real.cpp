@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/os/stopwatch.h"
+#include "sim/native/os/stopwatch.h"
 #include "tests/conformance/player.h"
 #include "tests/conformance/real/comparison.h"
 #include "tests/conformance/real/random_script.h"
@@ -72,7 +72,7 @@ int play_random(const RealOptions& options) {
     const Json rules = Json::parse(std::ifstream(kToolFolder / "requests.json"));
     const auto node = start_real_node(options.on, opening(rules).cluster, options.out / "nodes");
     if (!node) return fail_with(kNoNode, node.error());
-    BothTargets both(rules, node->address, static_cast<std::uint32_t>(scenarios::seed_of_now()));
+    BothTargets both(rules, node->address, static_cast<std::uint32_t>(os::seed_of_now()));
     std::map<std::string, std::size_t> kinds;  // The number of scripts of each.
     std::size_t answers = 0;
     std::size_t different = 0;

@@ -4,7 +4,7 @@
 #include <memory>
 #include <string>
 
-#include "scenarios/real/nodes/nodes.h"
+#include "scenarios/kafka/nodes/nodes.h"
 #include "sim/result.h"
 #include "tests/conformance/real/socket_cluster.h"
 #include "tests/conformance/script.h"

@@ -39,7 +39,7 @@ bool SocketCluster::is_connection(std::string_view name) const {
 
 void SocketCluster::send(const std::string& connection, std::vector<std::byte> bytes) {
     if (!sockets_.contains(connection)) {
-        scenarios::OwnedDescriptor made(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+        os::OwnedDescriptor made(socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
         const sockaddr_in to{AF_INET, htons(address_.port), {inet_addr(address_.ip.c_str())}, {}};
         if (connect(made.get(), reinterpret_cast<const sockaddr*>(&to), sizeof to) != 0) return;
         const int on = 1;

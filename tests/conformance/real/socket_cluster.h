@@ -5,7 +5,7 @@
 #include <string>
 #include <utility>
 
-#include "scenarios/os/owned_descriptor.h"
+#include "sim/native/os/owned_descriptor.h"
 #include "tests/conformance/script_cluster.h"
 
 namespace assize::conformance {
@@ -37,7 +37,7 @@ public:
 
 private:
     NodeAddress address_;
-    std::map<std::string, scenarios::OwnedDescriptor> sockets_;
+    std::map<std::string, os::OwnedDescriptor> sockets_;
 };
 
 }  // namespace assize::conformance

@@ -15,5 +15,5 @@ assize_script_test(audit_page_in_a_browser SCRIPT page_test.py LABEL cli ARGUMEN
                    $<TARGET_FILE:assize>)
 assize_script_test(scenarios_audit_live SCRIPT live/read_cluster_test.py LABEL serve ARGUMENTS
                    $<TARGET_FILE:assize>)
-set_tests_properties(scenarios_audit_live
-                     PROPERTIES ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/serve")
+set_tests_properties(scenarios_audit_live PROPERTIES
+                     ENVIRONMENT "PYTHONPATH=${PROJECT_SOURCE_DIR}/tests/scenarios/serve")

@@ -5,8 +5,8 @@
 #include <string>
 
 #include "reports/html/document_html.h"
-#include "scenarios/tools/audit/audit_command.h"
-#include "scenarios/tools/audit/report/audit_report.h"
+#include "scenarios/audit/audit_command.h"
+#include "scenarios/audit/report/audit_report.h"
 
 namespace assize::scenarios::audit {
 namespace {

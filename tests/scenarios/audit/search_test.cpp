@@ -7,16 +7,16 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/format/plan_file.h"
-#include "scenarios/os/private_folder.h"
-#include "scenarios/tools/audit/audit_command.h"
-#include "scenarios/tools/audit/cluster/changes.h"
-#include "scenarios/tools/audit/cluster/fault_rows.h"
-#include "scenarios/tools/audit/read/read_files.h"
-#include "scenarios/tools/audit/search/examples.h"
-#include "scenarios/tools/audit/search/fix_search.h"
-#include "scenarios/tools/audit/search/run_audit.h"
-#include "scenarios/tools/audit/search/run_harm.h"
+#include "scenarios/audit/audit_command.h"
+#include "scenarios/audit/cluster/changes.h"
+#include "scenarios/audit/cluster/fault_rows.h"
+#include "scenarios/audit/read/read_files.h"
+#include "scenarios/audit/search/examples.h"
+#include "scenarios/audit/search/fix_search.h"
+#include "scenarios/audit/search/run_audit.h"
+#include "scenarios/audit/search/run_harm.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "sim/native/os/private_folder.h"
 #include "tests/model/text_equality.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 
@@ -291,7 +291,7 @@ TEST_F(SearchOnLostDisk, a_stopped_search_is_out_of_time_and_can_continue) {
 TEST_F(SearchOnLostDisk, the_example_is_smaller_and_has_the_same_harm_on_the_same_cluster) {
     RowRuns runs(deployment, cluster, 1, 1);
     run_row(runs);
-    const PrivateFolder folder = make_private_folder().value();
+    const os::PrivateFolder folder = os::make_private_folder().value();
     Examples examples(runs, result, *folder, "", 1);
     ASSERT_EQ(examples.left(), 1U);
     ASSERT_TRUE(examples.write_next(12, never, never));

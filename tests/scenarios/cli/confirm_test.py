@@ -20,7 +20,7 @@ import unittest
 from pathlib import Path
 
 TESTS = Path(__file__).resolve().parents[2]
-sys.path.append(str(TESTS / "scenarios/real"))
+sys.path.append(str(TESTS / "scenarios/kafka"))
 import stand_in
 
 PROGRAM = Path(sys.argv.pop(1)).resolve()

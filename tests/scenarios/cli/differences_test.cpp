@@ -1,4 +1,4 @@
-#include "scenarios/tools/confirm/differences.h"
+#include "scenarios/search/confirm/differences.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

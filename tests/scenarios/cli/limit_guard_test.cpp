@@ -5,8 +5,8 @@
 #include <ctime>
 
 #include "scenarios/console/interrupt.h"
-#include "scenarios/os/stopwatch.h"
-#include "scenarios/tools/run/limits.h"
+#include "scenarios/launch/limits.h"
+#include "sim/native/os/stopwatch.h"
 
 namespace assize::scenarios {
 namespace {
@@ -16,7 +16,7 @@ void loop_without_waiting(const Limits& limits, bool is_interrupted) {
     const InterruptGuard interrupt_guard;
     const LimitGuard guard(limits, "assize run", {});
     if (is_interrupted) std::raise(SIGINT);
-    const Stopwatch stopwatch;
+    const os::Stopwatch stopwatch;
     while (stopwatch.elapsed_ns() < sim::Duration::seconds(120).nanoseconds()) {
     }
 }

@@ -1,6 +1,6 @@
 // No plan of ours comes out in two ways, so that the runs which do are those of two plans.
 
-#include "scenarios/tools/run/run_command.h"
+#include "scenarios/launch/run_command.h"
 
 #include <gtest/gtest.h>
 #include <sys/mman.h>
@@ -11,8 +11,8 @@
 #include <optional>
 #include <string>
 
-#include "scenarios/os/owned_descriptor.h"
 #include "sim/facts.h"
+#include "sim/native/os/owned_descriptor.h"
 
 namespace assize::scenarios {
 namespace {
@@ -40,8 +40,8 @@ struct Answer {
 };
 
 Answer answer_to(const LiveRun& first, const LiveRun& second) {
-    const OwnedDescriptor original(dup(STDERR_FILENO));
-    const OwnedDescriptor captured(memfd_create("stderr", 0));
+    const os::OwnedDescriptor original(dup(STDERR_FILENO));
+    const os::OwnedDescriptor captured(memfd_create("stderr", 0));
     dup2(captured.get(), STDERR_FILENO);
     const ExitCode code =
         compare_runs(Plan{.scenario = "small", .seed = 42}, first, second, "assize run x.toml");

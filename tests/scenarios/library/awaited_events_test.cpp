@@ -18,11 +18,11 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/format/plan_file.h"
-#include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/os/input_file.h"
 #include "scenarios/plan/event_kinds.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
 #include "scenarios/run/run.h"
+#include "sim/native/os/input_file.h"
 #include "sim/stable_sort.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/source_path.h"
@@ -97,7 +97,7 @@ EventNames awaited_events() {
     EventNames words;
     for (const auto& file : files_below("checkers")) {
         if (file.extension() != ".h" && file.extension() != ".cpp") continue;
-        const std::string text = *read_whole_file(file);
+        const std::string text = *os::read_whole_file(file);
         std::string word;
         for (const char letter : text) {
             if (std::isalnum(static_cast<unsigned char>(letter))) {
@@ -142,7 +142,7 @@ void erase_emitted(const Plan& plan, EventNames& names) {
 
 std::vector<std::filesystem::path> files_to_run() {
     std::vector<std::filesystem::path> files = files_below("scenarios/library");
-    for (const auto& file : files_below("tests/scenarios/hunt/regressions")) files.push_back(file);
+    for (const auto& file : files_below("tests/scenarios/regressions")) files.push_back(file);
     std::erase_if(files, [](const auto& file) { return file.extension() != ".toml"; });
     sim::stable_partition(files, [](const auto& file) {
         return std::ranges::count(kFirstRuns, file.stem().string()) > 0;
@@ -153,7 +153,7 @@ std::vector<std::filesystem::path> files_to_run() {
 }
 
 Plan plan_in_file(const std::filesystem::path& file) {
-    const std::string text = *read_whole_file(file);
+    const std::string text = *os::read_whole_file(file);
     if (is_plan(text)) return *read_plan(text, file.string());
     const Scenario scenario = read_scenario_in(file.parent_path(), file.stem());
     return plan_of_single_run(scenario, scenario.seed);

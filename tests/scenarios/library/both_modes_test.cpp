@@ -9,7 +9,7 @@
 
 #include "checkers/core/property_table.h"
 #include "checkers/verdict.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 

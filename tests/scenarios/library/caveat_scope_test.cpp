@@ -22,7 +22,7 @@
 #include "checkers/check.h"
 #include "checkers/core/property_table.h"
 #include "model/planted_bug_list.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
 #include "tests/scenarios/library/library_file.h"

@@ -13,10 +13,10 @@
 
 #include "checkers/caveats/catalogue.h"
 #include "checkers/check.h"
-#include "scenarios/batch/differences.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "scenarios/run/run_config.h"
+#include "scenarios/search/batch/differences.h"
 #include "tests/scenarios/library/library_file.h"
 
 namespace assize::scenarios {

@@ -9,7 +9,7 @@
 
 #include "checkers/check.h"
 #include "checkers/core/property_table.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 

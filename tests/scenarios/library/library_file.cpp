@@ -6,7 +6,7 @@
 #include <stdexcept>
 #include <utility>
 
-#include "scenarios/format/read_scenario.h"
+#include "scenarios/plan/format/read_scenario.h"
 #include "tests/source_path.h"
 
 namespace assize::scenarios {

@@ -17,7 +17,7 @@
 #include <string_view>
 #include <vector>
 
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/source_path.h"

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/scenarios/run/recorded.h"
 

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/batch/shrink/removal.h"
-#include "scenarios/batch/shrink/simplify.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/search/batch/shrink/removal.h"
+#include "scenarios/search/batch/shrink/simplify.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/scenarios/run/recorded.h"
 

@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "reports/json/verdict_json.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"
 

@@ -11,11 +11,11 @@
 #include "reports/drawing/text.h"
 #include "reports/story/story.h"
 #include "reports/story/story_picture.h"
-#include "scenarios/experiments/needed_faults.h"
-#include "scenarios/format/plan_file.h"
-#include "scenarios/format/read_scenario.h"
-#include "scenarios/generate/swarm/swarm.h"
-#include "scenarios/os/input_file.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/format/read_scenario.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
+#include "scenarios/run/experiments/needed_faults.h"
+#include "sim/native/os/input_file.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/source_path.h"
 
@@ -40,7 +40,7 @@ Plan read_library_plan(const std::string& name) {
     for (const auto& entry :
          std::filesystem::recursive_directory_iterator(source_path("scenarios/library"))) {
         if (entry.path().filename() != name + ".toml") continue;
-        const std::string text = *read_whole_file(entry.path());
+        const std::string text = *os::read_whole_file(entry.path());
         if (is_plan(text)) return *read_plan(text, name);
     }
     const Scenario scenario = read_library_file(name);

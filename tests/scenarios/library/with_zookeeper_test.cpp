@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/batch/attempt.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/search/batch/attempt.h"
 #include "tests/scenarios/library/library_file.h"
 #include "tests/source_path.h"
 

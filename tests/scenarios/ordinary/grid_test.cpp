@@ -15,10 +15,10 @@
 #include <tuple>
 
 #include "model/facts.h"
-#include "scenarios/format/read_scenario.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/format/read_scenario.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/run/run.h"
-#include "scenarios/target/world.h"
+#include "scenarios/run/target/world.h"
 #include "sim/disk/disk.h"
 #include "sim/host.h"
 

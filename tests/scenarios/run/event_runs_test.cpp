@@ -15,8 +15,8 @@
 #include "reports/json/verdict_json.h"
 #include "reports/outline/outline_recorder.h"
 #include "reports/trace/trace_reader.h"
-#include "scenarios/os/private_folder.h"
 #include "scenarios/run/history_file.h"
+#include "sim/native/os/private_folder.h"
 #include "sim/random.h"
 #include "sim/trace_file.h"
 #include "tests/checkers/state/scoped_packing.h"
@@ -59,7 +59,7 @@ public:
         HistoryRecorder recorder(trace_);
         reports::EventLog log;
         const reports::EventRecorder of_single_events(trace_, log);
-        const auto folder = make_private_folder();
+        const auto folder = os::make_private_folder();
         const auto file = sim::TraceFile::create(**folder / "trace", trace_);
 
         for (std::int64_t batches = 1 + below(8); batches > 0; --batches) write_batch();

@@ -6,8 +6,8 @@
 #include <string>
 #include <string_view>
 
-#include "scenarios/format/plan_file.h"
-#include "scenarios/workloads/pipeline/state_restorer.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/run/workloads/pipeline/state_restorer.h"
 #include "tests/scenarios/run/recorded.h"
 
 namespace assize::scenarios {

@@ -21,7 +21,7 @@
 
 #include "checkers/core/property_table.h"
 #include "model/planted_bug_list.h"
-#include "scenarios/generate/plan_of.h"
+#include "scenarios/plan/generate/plan_of.h"
 #include "scenarios/plan/plan.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/library/library_file.h"

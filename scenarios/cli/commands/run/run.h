@@ -1,7 +1,7 @@
 #pragma once
 
 #include "scenarios/cli/command_line.h"
-#include "scenarios/tools/run/run_command.h"
+#include "scenarios/launch/run_command.h"
 
 namespace assize::scenarios {
 

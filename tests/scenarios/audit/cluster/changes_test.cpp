@@ -1,4 +1,4 @@
-#include "scenarios/tools/audit/cluster/changes.h"
+#include "scenarios/audit/cluster/changes.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

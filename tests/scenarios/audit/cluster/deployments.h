@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "scenarios/tools/audit/cluster/small_cluster.h"
+#include "scenarios/audit/cluster/small_cluster.h"
 
 namespace assize::scenarios::audit {
 

@@ -1,8 +1,8 @@
-#include "scenarios/tools/audit/cluster/fault_rows.h"
+#include "scenarios/audit/cluster/fault_rows.h"
 
 #include <gtest/gtest.h>
 
-#include "scenarios/format/plan_file.h"
+#include "scenarios/plan/format/plan_file.h"
 #include "scenarios/run/run.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 

@@ -1,9 +1,9 @@
 #include <gtest/gtest.h>
 
-#include "scenarios/format/plan_file.h"
-#include "scenarios/tools/audit/cluster/fault_rows.h"
-#include "scenarios/tools/audit/search/fix_search.h"
-#include "scenarios/tools/audit/search/run_audit.h"
+#include "scenarios/audit/cluster/fault_rows.h"
+#include "scenarios/audit/search/fix_search.h"
+#include "scenarios/audit/search/run_audit.h"
+#include "scenarios/plan/format/plan_file.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 #include "tests/scenarios/audit/read/readings.h"
 

@@ -1,9 +1,9 @@
-#include "scenarios/tools/audit/cluster/small_cluster.h"
+#include "scenarios/audit/cluster/small_cluster.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "scenarios/format/read_scenario.h"
+#include "scenarios/plan/format/read_scenario.h"
 #include "scenarios/plan/topology.h"
 #include "tests/model/text_equality.h"
 #include "tests/scenarios/audit/cluster/deployments.h"

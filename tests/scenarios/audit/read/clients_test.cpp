@@ -7,8 +7,8 @@
 
 #include <sstream>
 
-#include "scenarios/tools/audit/cluster/small_cluster.h"
-#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/audit/cluster/small_cluster.h"
+#include "scenarios/audit/read/read_files.h"
 
 namespace assize::scenarios::audit {
 namespace {

@@ -1,7 +1,7 @@
 #include <fstream>
 
-#include "scenarios/os/private_folder.h"
-#include "scenarios/tools/audit/report/audit_words.h"
+#include "scenarios/audit/report/audit_words.h"
+#include "sim/native/os/private_folder.h"
 #include "tests/scenarios/audit/cluster/deployments.h"
 #include "tests/scenarios/audit/read/readings.h"
 
@@ -120,7 +120,7 @@ TEST(ReadContainers, the_variables_of_zookeeper_reach_the_scenario) {
 }
 
 TEST(ReadContainers, a_mounted_zoo_cfg_is_read_and_overrides_the_variables) {
-    const PrivateFolder folder = make_private_folder().value();
+    const os::PrivateFolder folder = os::make_private_folder().value();
     const FileText file{
         *folder / "f",
         zookeeper_with("zookeeper, volumes: ['./z:/conf/zoo.cfg', 'd:/d']", "ZOO_TICK_TIME=9000")

@@ -1,4 +1,4 @@
-#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/audit/read/read_files.h"
 
 #include <fmt/format.h>
 #include <gmock/gmock.h>
@@ -7,10 +7,10 @@
 #include <algorithm>
 #include <fstream>
 
-#include "scenarios/os/private_folder.h"
-#include "scenarios/tools/audit/cluster/assumptions.h"
-#include "scenarios/tools/audit/cluster/changes.h"
-#include "scenarios/tools/audit/report/audit_words.h"
+#include "scenarios/audit/cluster/assumptions.h"
+#include "scenarios/audit/cluster/changes.h"
+#include "scenarios/audit/report/audit_words.h"
+#include "sim/native/os/private_folder.h"
 #include "tests/scenarios/audit/read/readings.h"
 
 namespace assize::scenarios::audit::read_files_test {
@@ -450,7 +450,7 @@ TEST(ReadFiles, described_replicas_name_the_brokers) {
 }
 
 TEST(ReadFiles, compose_takes_values_from_the_files_beside_it_and_from_later_ones) {
-    const PrivateFolder folder = make_private_folder().value();
+    const os::PrivateFolder folder = os::make_private_folder().value();
     std::ofstream(*folder / ".env") << "TAG=7.4.1 # Pinned.\nexport LEAST='2'\n";
     std::ofstream(*folder / "k.env")
         << "KAFKA_NUM_PARTITIONS=8\nKAFKA_MIN_INSYNC_REPLICAS=$LEAST\n";

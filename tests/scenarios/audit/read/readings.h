@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <sstream>
 
-#include "scenarios/os/input_file.h"
-#include "scenarios/tools/audit/read/read_files.h"
+#include "scenarios/audit/read/read_files.h"
+#include "sim/native/os/input_file.h"
 #include "tests/source_path.h"
 
 // Functions that the tests of the cluster readers share.
@@ -16,7 +16,7 @@ namespace assize::scenarios::audit::read_files_test {
 
 inline FileText stored(const std::string& name) {
     const std::string path = source_path("tests/scenarios/audit/files/") + name;
-    return {path, read_whole_file(path).value()};
+    return {path, os::read_whole_file(path).value()};
 }
 
 inline Deployment understood(std::vector<FileText> files) {

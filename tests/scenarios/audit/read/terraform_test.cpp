@@ -1,4 +1,4 @@
-#include "scenarios/tools/audit/report/audit_words.h"
+#include "scenarios/audit/report/audit_words.h"
 #include "tests/scenarios/audit/read/readings.h"
 
 namespace assize::scenarios::audit::read_files_test {

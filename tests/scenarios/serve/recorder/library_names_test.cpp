@@ -1,16 +1,16 @@
-#include "scenarios/tools/serve/recorder/library_names.h"
+#include "scenarios/serve/recorder/library_names.h"
 
 #include <gtest/gtest.h>
 
 #include <fstream>
 
-#include "scenarios/os/private_folder.h"
+#include "sim/native/os/private_folder.h"
 
 namespace assize::scenarios::serve {
 namespace {
 
 std::string library_in_script(const std::string& name, const std::string& text) {
-    const PrivateFolder folder = make_private_folder().value();
+    const os::PrivateFolder folder = os::make_private_folder().value();
     std::ofstream(*folder / name) << text;
     return library_imported_by({"env", "missing.py", (*folder / name).string()});
 }

@@ -1,4 +1,4 @@
-#include "scenarios/tools/serve/recorder/record_names.h"
+#include "scenarios/serve/recorder/record_names.h"
 
 #include <gtest/gtest.h>
 

@@ -4,7 +4,7 @@
 #include <utility>
 #include <vector>
 
-#include "scenarios/tools/serve/recorder/send_numbers.h"
+#include "scenarios/serve/recorder/send_numbers.h"
 
 namespace assize::scenarios::serve {
 

@@ -1,0 +1,231 @@
+#include "scenarios/audit/audit_command.h"
+
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <fstream>
+#include <optional>
+#include <set>
+#include <vector>
+
+#include "reports/html/document_html.h"
+#include "reports/words/quoting.h"
+#include "scenarios/audit/live/read_cluster.h"
+#include "scenarios/audit/read/read_files.h"
+#include "scenarios/audit/report/audit_report.h"
+#include "scenarios/audit/report/audit_words.h"
+#include "scenarios/audit/search/run_audit.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
+#include "scenarios/plan/permissions.h"
+#include "sim/native/os/output_file.h"
+#include "sim/native/os/subprocess.h"
+
+namespace assize::scenarios {
+namespace {
+
+sim::Result<audit::Deployment, std::vector<FileError>> read_sources(const AuditSettings& settings) {
+    if (settings.bootstrap_server.empty())
+        return audit::read_files(settings.paths, {.stated_brokers = settings.brokers});
+    std::optional<std::string> config;
+    if (!settings.command_config.empty()) config = settings.command_config;
+    auto live = audit::read_cluster(settings.bootstrap_server, config);
+    if (!live) return sim::Failure(std::vector{live.error()});
+    live->stated_brokers = settings.brokers;
+    return audit::read_files(settings.paths, std::move(*live));
+}
+
+sim::Result<audit::AuditOptions, std::string> audit_options(AuditSettings settings) {
+    if (settings.paths.empty() && settings.bootstrap_server.empty()) {
+        return sim::Failure("audit needs files, such as server.properties, or --bootstrap-server");
+    }
+    if (settings.budget.empty() && settings.runs.empty()) settings.budget = "60s";
+    if (settings.seed.empty()) settings.seed = "1";
+    HuntOptions hunt;
+    if (const auto wrong = take_limits(settings, hunt)) return sim::Failure(wrong->why);
+    // Reject --runs 0 together with --fail-on or --junit. Otherwise a CI job would pass without
+    // testing anything.
+    const bool is_check = !settings.fail_on.empty() || !settings.junit.empty();
+    if (hunt.limits.runs == 0 && (settings.emit_scenario.empty() || is_check)) {
+        return sim::Failure(
+            "--runs 0 requires --emit-scenario, and cannot be used with --fail-on or --junit");
+    }
+    audit::AuditOptions options{.seed = hunt.seed,
+                                .runs = hunt.limits.runs,
+                                .budget_seconds = hunt.limits.budget_seconds,
+                                .workers = hunt.workers,
+                                .folder = settings.out,
+                                .program = "/proc/self/exe",
+                                .command = "assize audit"};
+    if (!settings.fail_on.empty()) {
+        const auto harms = audit::parse_harms(settings.fail_on);
+        if (!harms) return sim::Failure("--fail-on: " + harms.error());
+        options.fail_on = *harms;
+    }
+    const auto add = [&](const char* option, const std::string& value) {
+        if (!value.empty()) options.command += option + reports::for_shell(value);
+    };
+    for (const std::string& path : settings.paths) add(" ", path);
+    options.command += given_permission_options();
+    if (permissions().commands) options.command += " --allow-commands";
+    add(" --bootstrap-server ", settings.bootstrap_server);
+    add(" --command-config ", settings.command_config);
+    if (settings.brokers) add(" --brokers ", std::to_string(*settings.brokers));
+    if (settings.out.empty()) {
+        const std::filesystem::path first = settings.paths.empty() ? "cluster" : settings.paths[0];
+        options.folder = "out/audit-" + first.stem().string();
+    }
+    return options;
+}
+
+/// Writes audit.json, audit.html and the JUnit file.
+sim::Result<void, std::string> write_audit(const audit::AuditResult& result,
+                                           const std::filesystem::path& folder,
+                                           const std::string& junit) {
+    audit::ExampleFiles files{.folder = folder};
+    for (const audit::Row& row : result.rows) {
+        for (const audit::Cell& cell : row.cells.values) {
+            std::ifstream file(cell.timeline);
+            if (file)
+                files.pictures[cell.timeline].assign(std::istreambuf_iterator<char>(file), {});
+        }
+    }
+    const std::string git(build_info().git_revision);
+    TRY(os::write_whole_file(folder / "audit.json", audit_json(result, git)));
+    TRY(os::write_whole_file(folder / "audit.html",
+                             to_html(audit_document(result, files), "assize audit")));
+    if (junit.empty()) return {};
+    return os::write_whole_file(junit, audit_junit(result, git));
+}
+
+ExitCode audit_and_report(const audit::Deployment& deployment, const audit::SmallCluster& cluster,
+                          audit::AuditOptions options, const std::string& junit,
+                          const CommonOptions& common) {
+    const InterruptGuard interrupt_guard;
+    const audit::AuditResult before = result_before_runs(deployment, cluster);
+    // Write the result files before the runs start. The files then exist even if the audit is
+    // killed, and an invalid path is reported before the long simulation.
+    auto written = write_audit(before, options.folder, junit);
+    if (!written && !os::is_out_of_space(written.error()))
+        return print_error(ExitCode::kCannotWrite, written.error());
+
+    const std::string page = options.folder / "audit.html";
+    std::optional<ProgressLine> progress(std::in_place, common, "auditing");
+    options.interrupted = InterruptGuard::is_interrupt_requested;
+    options.on_progress = [&](const std::string& step, std::size_t runs) {
+        progress->show([&] { return fmt::format("{}; {} runs so far", step, runs); });
+    };
+    options.on_first_table = [&](const audit::AuditResult& so_far) {
+        if (!options.budget_seconds || options.interrupted()) return;
+        progress.emplace(common, "auditing");
+        written = write_audit(so_far, options.folder, junit);
+        if (!written || common.quiet || common.json) return;
+        fmt::print(stderr, "{}.\nThe first results are in {}. More runs and the fixes follow.\n\n",
+                   audit::wording::answer_of(so_far).sentence, page);
+    };
+    const auto result = run_audit(deployment, cluster, options);
+    progress.reset();
+    if (!result) return print_error(ExitCode::kCannotWrite, result.error());
+
+    written = write_audit(*result, options.folder, junit);
+    reports::Document document = audit_document(*result);
+    if (written) document.code("Report", page);
+    const ExitCode code = exit_code_of_audit(*result);
+    if (options.fail_on.empty() && code == ExitCode::kHeld &&
+        document.tone() != reports::Tone::kGood)
+        document.paragraph(
+            "The exit code is 0. Use --fail-on to choose the impacts that make it 1.");
+    print_document(document, common);
+    if (common.json) fmt::print("{}", audit_json(*result, std::string(build_info().git_revision)));
+    if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    if (result->file_error) return print_error(ExitCode::kCannotWrite, *result->file_error);
+    return code;
+}
+
+/// Returns the path of an input file that the audit would overwrite, if there is such a file.
+std::optional<std::string> overwritten_input(const AuditSettings& settings,
+                                             const audit::Deployment& deployment,
+                                             const std::filesystem::path& folder) {
+    std::set<std::string> inputs = deployment.side_files;
+    inputs.insert(settings.paths.begin(), settings.paths.end());
+    inputs.insert(settings.command_config);
+    const std::filesystem::path outputs[] = {settings.emit_scenario, settings.junit,
+                                             folder / "audit.json", folder / "audit.html"};
+    for (const std::string& input : inputs) {
+        for (const auto& output : outputs) {
+            std::error_code missing;
+            if (std::filesystem::equivalent(input, output, missing)) return input;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Removes the result files of an earlier audit. Otherwise, if the new audit stopped early, the
+/// user could mistake the old results for new results. All other files are kept, because they could
+/// be inputs of the audit.
+void remove_earlier_audit(const std::filesystem::path& folder, const std::string& junit) {
+    const std::pair<std::filesystem::path, const char*> results[] = {
+        {junit, "<testsuite name=\"assize.audit\""},
+        {folder / "audit.json", "\"schema\""},
+        {folder / "audit.html", "<title>Assize"}};
+    for (const auto& [path, mark] : results) {
+        std::error_code ignored;
+        if (!std::filesystem::is_regular_file(path, ignored)) continue;
+        std::string start(512, ' ');
+        std::ifstream(path).read(start.data(), std::ssize(start));
+        if (start.find(mark) != start.npos) std::filesystem::remove(path, ignored);
+    }
+}
+
+}  // namespace
+
+ExitCode exit_code_of_audit(const audit::AuditResult& result) {
+    using enum ExitCode;
+    bool is_harmed = false, may_be_harmed = false, has_gap = !result.topics_left_out.empty();
+    for (const audit::Row& row : result.rows) {
+        is_harmed |= has_harm(row, result.fail_on);
+        may_be_harmed |= may_have_harm(row, result.fail_on);
+        has_gap |= row.runs == 0 && row.not_applicable.empty();
+    }
+    has_gap |= std::ranges::any_of(result.deployment.assumed, &audit::Note::doubts_cluster);
+    // With --fail-on, a CI job must not pass if the simulation may differ from the input.
+    return exit_code_for({{true, result.broken_run ? result.broken_run->code : kHeld},
+                          {!result.is_completed, kInterrupted},
+                          {is_harmed && result.is_completed, kViolated},
+                          {may_be_harmed || (has_gap && !result.fail_on.empty()), kUndecided}});
+}
+
+ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common) {
+    const auto options = audit_options(settings);
+    if (!options) return print_error(ExitCode::kUsage, options.error());
+
+    if (options->runs != 0) remove_earlier_audit(options->folder, settings.junit);
+    const auto deployment = read_sources(settings);
+    if (!deployment) return print_error_lines(ExitCode::kBadInput, to_string(deployment.error()));
+    if (const auto input = overwritten_input(settings, *deployment, options->folder)) {
+        return print_error(
+            ExitCode::kUsage,
+            *input + " is an input of the audit, and would be overwritten; name another file");
+    }
+    const auto cluster = small_cluster_of(*deployment);
+    if (!cluster) return print_error_lines(ExitCode::kBadInput, to_string(cluster.error()));
+    if (!settings.emit_scenario.empty()) {
+        const auto written = os::write_whole_file(settings.emit_scenario, cluster->file);
+        if (!written) return print_error(ExitCode::kCannotWrite, written.error());
+    }
+    if (options->runs == 0) {
+        audit::AuditResult read = result_before_runs(*deployment, *cluster);
+        read.is_completed = true;
+        print_document(
+            input_document(read, "Wrote the cluster as a scenario to " + settings.emit_scenario),
+            common);
+        if (common.json) fmt::print("{}", audit_json(read, std::string(build_info().git_revision)));
+        return ExitCode::kHeld;
+    }
+    return audit_and_report(*deployment, *cluster, *options, settings.junit, common);
+}
+
+}  // namespace assize::scenarios

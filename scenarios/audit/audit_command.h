@@ -1,0 +1,30 @@
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+
+#include "scenarios/search/hunt/hunt_settings.h"
+
+namespace assize::scenarios {
+
+namespace audit {
+struct AuditResult;
+}
+
+/// The options of `assize audit` as the user wrote them. An empty string selects the default.
+struct AuditSettings : HuntSettings {
+    std::string bootstrap_server;
+    std::string command_config;
+    std::optional<std::int32_t> brokers;
+    std::string fail_on;
+    std::string emit_scenario;
+};
+
+/// Returns the exit code of an audit whose reports have been written.
+ExitCode exit_code_of_audit(const audit::AuditResult& result);
+
+/// Reads the configuration, audits it, and writes and prints the reports.
+ExitCode run_audit_command(const AuditSettings& settings, const CommonOptions& common);
+
+}  // namespace assize::scenarios

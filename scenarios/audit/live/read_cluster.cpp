@@ -1,0 +1,149 @@
+#include "scenarios/audit/live/read_cluster.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "scenarios/audit/live/admin_client.h"
+#include "scenarios/audit/read/nodes.h"
+#include "scenarios/audit/read/places.h"
+#include "sim/containers.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+std::string described_value(const DescribedConfig& config, std::string_view key) {
+    return sim::value_or(config.all, key, "");
+}
+
+// Infers the release from the keys that the broker knows, because no request returns the release.
+KafkaVersion release_of_broker(const DescribedConfig& broker, Reading& reading) {
+    constexpr const char* kProtocol = "inter.broker.protocol.version";
+    std::optional<KafkaVersion> version = version_at(described_value(broker, kProtocol));
+    if (version && !broker.own.contains(kProtocol)) return *version;
+    if (!version && broker.own.contains("zookeeper.connect")) version = KafkaVersion{3, 9};
+    if (!version && !broker.all.contains("group.streams.session.timeout.ms")) {
+        version = KafkaVersion{4, 0};
+    }
+    const KafkaVersion assumed = version.value_or(KafkaVersion());
+    reading.assume(Note::Weight::kLoss,
+                   "The release is " + assumed.text() +
+                       ", judging by the keys of the brokers, with the features of a new cluster.");
+    return assumed;
+}
+
+Configuration configuration_of_broker(const DescribedConfig& broker, const std::string& path) {
+    Configuration node{.path = path};
+    for (const auto& [key, value] : broker.own) node.put({key, value, path, 0});
+    for (const char* key : {"broker.id", "node.id"}) node.put({key, broker.name, path, 0});
+    for (const auto& key : model::config::facts_of(model::config::Scope::kBroker)) {
+        if (key.update != model::config::Update::kDynamic) continue;
+        node.section.places.emplace(
+            key.name, manual_place("kafka-configs.sh --bootstrap-server \"$SERVERS\" --alter "
+                                   "--add-config {key}={value} --entity-type brokers "
+                                   "--entity-default"));
+    }
+    return node;
+}
+
+// Adds the brokers that are down. A Metadata response mentions them only in the replica lists.
+void add_brokers_that_are_down(std::vector<DescribedConfig>& brokers, Reading& reading) {
+    for (const std::int32_t id : reading.deployment.brokers_with_replicas()) {
+        const std::string name = std::to_string(id);
+        if (std::ranges::count(brokers, name, &DescribedConfig::name) > 0) continue;
+        DescribedConfig down{.name = name, .own = brokers.front().own};
+        const std::string voters =
+            "," + described_value(brokers.front(), "controller.quorum.voters");
+        const bool votes = voters.find("," + name + "@") != voters.npos;
+        down.own["process.roles"] = votes ? "broker,controller" : "broker";
+        reading.assume(
+            Note::Weight::kLoss,
+            fmt::format("Broker {} is down. It is simulated as running, with the rack and "
+                        "the settings of broker {}.",
+                        name, brokers.front().name));
+        brokers.push_back(std::move(down));
+    }
+}
+
+std::map<std::string, Topic> topics_in(const rd_kafka_metadata_t& metadata) {
+    std::map<std::string, Topic> topics;
+    for (const auto& each : std::span(metadata.topics, metadata.topics + metadata.topic_cnt)) {
+        Topic topic{.name = each.topic, .partitions = each.partition_cnt};
+        std::map<std::int32_t, std::vector<std::int32_t>> replicas;
+        int fewest = INT16_MAX;
+        for (const auto& it : std::span(each.partitions, each.partitions + each.partition_cnt)) {
+            replicas[it.id].assign(it.replicas, it.replicas + it.replica_cnt);
+            fewest = std::min(fewest, it.replica_cnt);
+        }
+        // Skip a topic that is being created or deleted.
+        if (replicas.empty() || fewest == 0) continue;
+        for (auto& [id, own] : replicas) topic.assignment.push_back(std::move(own));
+        topic.replication_factor = static_cast<std::int16_t>(fewest);
+        topics.emplace(each.topic, std::move(topic));
+    }
+    return topics;
+}
+
+sim::Result<void, std::string> read_through(AdminClient& client, Reading& reading) {
+    Deployment& deployment = reading.deployment;
+    const std::string path = deployment.sources.front().path;
+    const auto metadata = TRY(client.metadata());
+    const rd_kafka_metadata_t& all = *metadata;
+
+    std::set<std::int32_t> ids;
+    for (const auto& it : std::span(all.brokers, all.brokers + all.broker_cnt)) ids.insert(it.id);
+    std::vector<std::string> names;
+    for (const std::int32_t id : ids) names.push_back(std::to_string(id));
+    auto brokers = TRY(client.describe(RD_KAFKA_RESOURCE_BROKER, names));
+    if (brokers.empty()) return sim::Failure<std::string>("the cluster names no broker");
+
+    std::map<std::string, Topic> topics = topics_in(all);
+    names.clear();
+    for (const auto& [name, topic] : topics) names.push_back(name);
+    const auto configs = TRY(client.describe(RD_KAFKA_RESOURCE_TOPIC, names));
+    for (const DescribedConfig& config : configs) {
+        auto topic = topics.extract(config.name);
+        if (!topic) continue;
+        for (const auto& [key, value] : config.own) {
+            reading.set(model::config::Scope::kTopic, {key, value, path, 0}, topic.mapped().config);
+        }
+        deployment.topics.push_back(std::move(topic.mapped()));
+    }
+    std::ranges::sort(deployment.topics, {}, &Topic::name);
+
+    deployment.version = release_of_broker(brokers.front(), reading);
+    add_brokers_that_are_down(brokers, reading);
+    std::vector<Configuration> nodes;
+    for (const auto& each : brokers) nodes.push_back(configuration_of_broker(each, path));
+    add_nodes(nodes, reading);
+    reading.assume(Note::Weight::kLoss,
+                   "All nodes have volumes. A running cluster does not report this.");
+    if (!described_value(brokers.front(), "authorizer.class.name").empty()) {
+        reading.assume(Note::Weight::kLoss,
+                       "The user may describe all topics. Topics that ACLs hide are not audited.");
+    }
+    return {};
+}
+
+}  // namespace
+
+sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_servers,
+                                                const std::optional<std::string>& command_config) {
+    AdminClient client;
+    TRY(client.connect(bootstrap_servers, command_config));
+    Reading reading{.deployment = {.sources = {{bootstrap_servers, Format::kLiveCluster}}}};
+    if (const auto done = read_through(client, reading); !done) {
+        return sim::Failure(
+            FileError{"--bootstrap-server " + bootstrap_servers, 0, 0, done.error()});
+    }
+    if (!reading.errors.empty()) return sim::Failure(reading.errors.front());
+    add_listed_notes(reading);
+    return std::move(reading.deployment);
+}
+
+}  // namespace assize::scenarios::audit

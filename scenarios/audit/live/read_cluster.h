@@ -1,0 +1,25 @@
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "scenarios/audit/deployment.h"
+#include "scenarios/plan/format/file_error.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::audit {
+
+/// Returns the nodes and topics of a running cluster, with their non-default settings. The result
+/// has one source, whose format is kLiveCluster. Client files can be added afterwards.
+///
+/// `command_config` is the path of a properties file with TLS and SASL settings for librdkafka or
+/// Java. After authentication, the function sends only DescribeConfigs requests and Metadata
+/// requests without auto-creation. On success, all librdkafka threads have ended, so the caller may
+/// fork.
+/// Requires: no InterruptGuard exists, so that Ctrl-C ends the program while it waits.
+/// Fails: the cluster is unreachable, rejects the authentication, or denies a request. The function
+/// fails within ten seconds. The error's path names the option or the file.
+sim::Result<Deployment, FileError> read_cluster(const std::string& bootstrap_servers,
+                                                const std::optional<std::string>& command_config);
+
+}  // namespace assize::scenarios::audit

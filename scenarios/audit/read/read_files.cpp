@@ -1,0 +1,290 @@
+#include "scenarios/audit/read/read_files.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <array>
+#include <cstdlib>
+#include <filesystem>
+#include <utility>
+
+#include "model/config/key_text.h"
+#include "scenarios/audit/read/nodes.h"
+#include "scenarios/audit/read/one_cluster.h"
+#include "scenarios/audit/read/reader.h"
+#include "scenarios/plan/permissions.h"
+#include "sim/containers.h"
+#include "sim/native/os/input_file.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+/// The readers of all formats. The first reader in this list that recognizes a file determines the
+/// file's format. Once all formats are known, the readers in kClusterReaders read their files
+/// first. The other readers follow in the order of this list.
+const std::array kReaders = {
+    &kComposeReader,           &kStrimziReader,    &kKubernetesReader,
+    &kTerraformReader,         &kSpringBootReader, &kHelmReader,
+    &kTopicDescriptionsReader, &kLibrdkafkaReader, &kJavaClientReader,
+    &kServerPropertiesReader,
+};
+const std::array kClusterReaders = {&kComposeReader,   &kStrimziReader, &kKubernetesReader,
+                                    &kTerraformReader, &kHelmReader,    &kServerPropertiesReader};
+
+constexpr std::size_t kMostFileBytes = 64 << 20;
+constexpr std::size_t kMostYamlBytes = 8 << 20;
+/// The number of lines is limited, because parsing properties takes quadratic time.
+constexpr std::size_t kMostPropertyLines = 10'000;
+
+/// Reads a file. Stops once it has read more than kMostFileBytes, because a device or a pipe may
+/// never end.
+sim::Result<std::string, std::string> read_limited(const std::string& path) {
+    auto file = TRY(os::open_input(path));
+    std::string text;
+    std::array<char, 1 << 16> block;
+    while (text.size() <= kMostFileBytes && file.read(block.data(), block.size()).gcount() > 0) {
+        text.append(block.data(), static_cast<std::size_t>(file.gcount()));
+    }
+    return os::check_all_read(file, path).map([&] { return std::move(text); });
+}
+
+struct ParsedFile {
+    InputFile file;
+    /// The error from parsing the file in the syntax that it appears to use.
+    std::optional<FileError> syntax_error = std::nullopt;
+};
+
+sim::Result<ParsedFile, std::string> parse_input(const std::string& path, std::string_view bytes) {
+    if (bytes.size() > kMostFileBytes) return sim::Failure(std::string("it has more than 64 MiB"));
+    if (bytes.find('\0') != bytes.npos) return sim::Failure(std::string("it is binary, or UTF-16"));
+    if (bytes.starts_with("\xEF\xBB\xBF")) bytes.remove_prefix(3);
+    ParsedFile parsed{.file = {.path = path}};
+    std::string text;
+    // The number of lines like "key: value", minus the number of lines like "key=value".
+    std::ptrdiff_t more_colons = 0;
+    while (!bytes.empty()) {
+        if (parsed.file.lines.size() > kMostFileBytes / 32) {
+            return sim::Failure(std::string("it has too many lines"));
+        }
+        const std::string_view line = bytes.substr(0, bytes.find_first_of("\r\n"));
+        bytes.remove_prefix(line.size());
+        bytes.remove_prefix(bytes.starts_with("\r\n") ? 2 : bytes.empty() ? 0 : 1);
+        text.append(parsed.file.lines.emplace_back(line)) += '\n';
+        // Maven replaces placeholders such as "@project.name@" during the build. They are not valid
+        // YAML, so mark them as variables instead.
+        if (const std::size_t at = line.find(": @"); at != line.npos) {
+            text[text.size() - line.size() + at + 1] = '$';
+        }
+        const std::size_t mark = line.find_first_of(":=#");
+        if (mark != line.npos && line[mark] != '#') more_colons += line[mark] == ':' ? 1 : -1;
+    }
+    if (text.size() <= kMostYamlBytes) {
+        auto documents = read_yaml(text, path);
+        if (documents)
+            parsed.file.documents = std::move(*documents);
+        else if (more_colons > 0)
+            parsed.syntax_error = documents.error();
+        std::erase_if(parsed.file.documents,
+                      [](const Yaml& each) { return each.kind != Yaml::Kind::kMap; });
+    }
+    // Do not parse the file as properties if it is nested YAML, or YAML with a syntax error. The
+    // properties parser would accept almost any text.
+    const bool is_nested = std::ranges::any_of(parsed.file.documents, [](const Yaml& document) {
+        return std::ranges::any_of(document.children,
+                                   [](const Yaml& each) { return !each.children.empty(); });
+    });
+    if (parsed.file.lines.size() <= kMostPropertyLines && !parsed.syntax_error && !is_nested) {
+        auto properties = read_properties(text, path);
+        if (!properties) {
+            parsed.syntax_error = properties.error();
+        } else if (const auto line = line_of_other_format(text)) {
+            parsed.syntax_error = FileError{path, *line, 1, "this line is not a key with a value"};
+        } else {
+            parsed.file.properties = std::move(properties->properties);
+        }
+    }
+    return parsed;
+}
+
+FileError not_understood(const std::string& path, int line, std::string_view why) {
+    const auto names = sim::collect<std::string_view>(kReaders, &Reader::name);
+    return {path, line, line == 0 ? 0 : 1,
+            fmt::format("{}; expected one of: {}", why, fmt::join(names, "; "))};
+}
+
+FileError why_not_understood(const ParsedFile& parsed) {
+    const InputFile& file = parsed.file;
+    int first = 0;
+    for (int line = 1; const std::string& each : file.lines) {
+        const std::string_view text = model::config::trimmed(each);
+        if (first == 0 && !text.empty() && text[0] != '#' && text != "---") first = line;
+        if (parsed.syntax_error && (text.starts_with("{{") || text.starts_with("{%"))) {
+            return not_understood(
+                file.path, line,
+                "the template " + unresolved_in(text) +
+                    " is not rendered (for a chart, pass the output of `helm template`)");
+        }
+        ++line;
+    }
+    if (file.path.ends_with(".toml")) {
+        return {file.path, first, first == 0 ? 0 : 1,
+                "the audit reads no TOML; if this is a scenario, use `assize run`"};
+    }
+    if (const auto& error = parsed.syntax_error) {
+        return not_understood(error->path, error->line, error->message);
+    }
+    return not_understood(file.path, first,
+                          first == 0 ? "the file is empty" : "the format is not recognised");
+}
+
+/// Returns an error with a hint if the file is Terraform source code or a CloudFormation template.
+std::optional<FileError> why_infrastructure_code(const InputFile& file) {
+    for (int line = 1; const std::string& text : file.lines) {
+        if (file.path.ends_with(".tf") || file.path.ends_with(".tf.json") ||
+            file.path.ends_with(".tfvars") || text.starts_with("resource \"") ||
+            text.starts_with("module \"")) {
+            return FileError{file.path, line, 1,
+                             "Terraform source files are not read; expected the output of "
+                             "`terraform show -json`, for the state or for a saved plan"};
+        }
+        if (text.find("AWS::MSK::") < text.find('#') && !has_any_part(text, "terraform_version")) {
+            return FileError{file.path, line, 1,
+                             "CloudFormation templates are not read; use --bootstrap-server to "
+                             "read the running cluster"};
+        }
+        ++line;
+    }
+    return std::nullopt;
+}
+
+void note_repeated_keys(const std::string& path, const Yaml& node, Reading& reading) {
+    if (node.overridden_line > 0) reading.ignore_overridden(path, node.overridden_line);
+    for (const Yaml& child : node.children) note_repeated_keys(path, child, reading);
+}
+
+/// Notes that several Compose files or Helm values files are merged, as these tools merge them.
+void note_merged_files(const std::vector<InputFile>& files, Reading& reading) {
+    if (files.size() < 2) return;
+    reading.assume(
+        Note::Weight::kLoss,
+        fmt::format("These files describe one cluster, and a later file overrides an earlier file: "
+                    "{}. If they describe different clusters, audit each file separately.",
+                    fmt::join(sim::collect<std::string>(files, &InputFile::path), ", ")));
+}
+
+/// Returns the folders of the given Compose files, and the git repositories that contain them. A
+/// repository of the whole home folder is not a project.
+std::vector<std::filesystem::path> compose_projects(const Deployment& deployment) {
+    namespace fs = std::filesystem;
+    const char* home = std::getenv("HOME");
+    std::vector<fs::path> folders;
+    std::error_code ignored;
+    for (const Source& source : deployment.sources) {
+        if (source.format != kComposeReader.format) continue;
+        fs::path at = fs::canonical(fs::absolute(source.path).parent_path(), ignored);
+        if (!at.empty()) folders.push_back(at);
+        while (at.has_relative_path() && !fs::exists(at / ".git", ignored)) at = at.parent_path();
+        if (at.has_relative_path() && !fs::equivalent(at, home ? home : "/", ignored))
+            folders.push_back(at);
+    }
+    return folders;
+}
+
+}  // namespace
+
+void add_listed_notes(Reading& reading) {
+    for (const auto& [sentence, names] : reading.ignored_names) {
+        reading.ignore(Note::Weight::kNone,
+                       fmt::format("{}: {}.", sentence, fmt::join(names, ", ")));
+    }
+    if (reading.defaulted_variables.empty()) return;
+    reading.assume(Note::Weight::kLoss,
+                   fmt::format("Variables that no file sets have their defaults: {}.",
+                               fmt::join(reading.defaulted_variables, ", ")));
+}
+
+std::optional<InputFile> read_beside(const InputFile& from, int line, const std::string& name,
+                                     Reading& reading) {
+    const auto path = (std::filesystem::path(from.path).parent_path() / name).lexically_normal();
+    std::error_code error;
+    if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
+    if (const auto allowed = confine_path(path, compose_projects(reading.deployment)); !allowed) {
+        reading.refuse(from.path, line, allowed.error());
+        return std::nullopt;
+    }
+    reading.deployment.side_files.insert(path);
+    auto parsed = read_limited(path).and_then(
+        [&](const std::string& text) { return parse_input(path, text); });
+    return parsed ? std::optional(std::move(parsed->file)) : std::nullopt;
+}
+
+sim::Result<Deployment, std::vector<FileError>> read_files(std::span<const std::string> paths,
+                                                           Deployment start) {
+    std::vector<FileText> texts;
+    std::vector<FileError> errors;
+    for (const std::string& path : paths) {
+        auto text = read_limited(path);
+        if (text)
+            texts.push_back({path, std::move(*text)});
+        else
+            errors.push_back({.path = path, .message = text.error()});
+    }
+    if (!errors.empty()) return sim::Failure(errors);
+    return read_texts(std::move(texts), std::move(start));
+}
+
+sim::Result<Deployment, std::vector<FileError>> read_texts(std::vector<FileText> texts,
+                                                           Deployment start) {
+    Reading reading{.deployment = std::move(start)};
+    std::vector<Source>& sources = reading.deployment.sources;
+    std::map<Format, std::vector<InputFile>> files;
+    for (const auto& [path, text] : texts) {
+        if (std::ranges::count(sources, path, &Source::path) > 0) continue;
+        auto parsed = parse_input(path, text);
+        if (!parsed) {
+            reading.errors.push_back(not_understood(path, 0, parsed.error()));
+            continue;
+        }
+        if (const auto error = why_infrastructure_code(parsed->file)) {
+            reading.errors.push_back(*error);
+            continue;
+        }
+        const auto reader = std::ranges::find_if(
+            kReaders, [&](const Reader* each) { return each->recognises(parsed->file); });
+        if (reader == kReaders.end()) {
+            reading.errors.push_back(why_not_understood(*parsed));
+            continue;
+        }
+        for (const Yaml& each : parsed->file.documents) note_repeated_keys(path, each, reading);
+        // Warn about repeated keys in properties files. Skip Spring Boot files, because such a file
+        // can contain several documents that set the same key on purpose.
+        if (*reader != &kSpringBootReader && !parsed->file.properties.empty() &&
+            parsed->file.documents.empty()) {
+            for (const int line : overridden_lines(text)) reading.ignore_overridden(path, line);
+        }
+        parsed->file.source = sources.size();
+        sources.push_back({path, (*reader)->format});
+        files[(*reader)->format].push_back(std::move(parsed->file));
+    }
+    if (!reading.errors.empty()) return sim::Failure(reading.errors);
+
+    for (const Format format : {Format::kCompose, Format::kHelmValues}) {
+        if (files.contains(format)) note_merged_files(files[format], reading);
+    }
+    for (const Reader* reader : kClusterReaders) {
+        if (auto own = files.extract(reader->format)) reader->read(own.mapped(), reading);
+    }
+    for (const Reader* reader : kReaders) {
+        if (files.contains(reader->format)) reader->read(files[reader->format], reading);
+    }
+    merge_topics(reading);
+    if (reading.errors.empty()) match_brokers_with_replicas(reading);
+    if (reading.errors.empty()) check_stated_brokers(reading);
+    if (!reading.errors.empty()) return sim::Failure(reading.errors);
+    add_listed_notes(reading);
+    return std::move(reading.deployment);
+}
+
+}  // namespace assize::scenarios::audit

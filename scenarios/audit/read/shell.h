@@ -1,0 +1,27 @@
+#pragma once
+
+#include "scenarios/audit/read/reader.h"
+
+namespace assize::scenarios::audit {
+
+/// A word of a shell command, without its quotes.
+struct ShellWord {
+    std::string text;
+    std::string path;
+    int line;
+    bool is_conditional;  // True if a condition or a loop decides whether the word is executed.
+};
+
+/// Splits a script into words, and drops its comments. A substitution such as $(a b) stays in one
+/// word. `script` is the text of `node`, in which variables may have been expanded.
+std::vector<ShellWord> shell_words(std::string_view script, const InputFile& file,
+                                   const Yaml& node);
+
+/// Returns the first word that contains any of the space-separated `parts`, or null.
+const ShellWord* word_with(const std::vector<ShellWord>& words, std::string_view parts);
+
+/// Expands $NAME, ${NAME} and ${NAME:-default}. A variable without a value remains as ${NAME}.
+std::string with_variables(std::string_view text,
+                           const std::map<std::string, std::string>& variables, Reading& reading);
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,178 @@
+// Reads the output of `kafka-topics --describe`. Source: TopicCommand in Kafka 0.8 to 4.x.
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+
+#include "model/config/key_text.h"
+#include "model/config/value.h"
+#include "scenarios/audit/read/reader.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+// Returns the word after a label. Accepts any whitespace, because the spacing differs between
+// releases, and terminals replace tabs with spaces.
+std::optional<std::string> described_field(std::string_view line, std::string_view label) {
+    const std::size_t at = line.find(label);
+    if (at == line.npos) return std::nullopt;
+    line = model::config::trimmed(line.substr(at + label.size()));
+    const std::string_view word = line.substr(0, line.find_first_of(" \t"));
+    return std::string(word.ends_with(':') ? "" : word);
+}
+
+bool is_line_of_topic(std::string_view line) {
+    return model::config::trimmed(line).starts_with("Topic:");
+}
+
+class TopicDescriptions {
+public:
+    TopicDescriptions(const InputFile& file, Reading& reading) : file_(file), reading_(reading) {}
+
+    void read() {
+        const std::size_t errors = reading_.errors.size();
+        for (const std::string& line : file_.lines) {
+            ++line_;
+            if (!is_line_of_topic(line)) {
+                skip(line);
+                continue;
+            }
+            described_field(line, "PartitionCount:") ? begin_topic(line) : add_partition(line);
+            if (reading_.errors.size() > errors) return;
+        }
+        end_topic();
+        if (lagging_ == 0) return;
+        reading_.ignore(Note::Weight::kLoss,
+                        fmt::format("Replicas are out of sync in {} of the partitions; the "
+                                    "simulation begins with all in sync.",
+                                    lagging_),
+                        file_.path);
+    }
+
+private:
+    /// Handles a line that describes no topic. Prompts and warnings are skipped. A wrapped line or
+    /// an error message is reported as an error, because topics or settings could be missing.
+    void skip(const std::string& line) {
+        if (model::config::trimmed(line).empty()) return;
+        const bool is_command = has_any_part(line, "kafka-topics");
+        if (has_any_part(line, "Partition: PartitionCount: Configs: Error") ||
+            (!is_command && decides_loss(line))) {
+            reading_.refuse(file_.path, line_, "expected a whole line that begins with 'Topic:'");
+        }
+        reading_.ignored_names["Lines of " + file_.path + " without a topic"].insert(
+            std::to_string(line_));
+    }
+
+    std::int32_t count(const std::string& line, const std::string& name) {
+        const std::string text = described_field(line, name + ":").value_or("");
+        return reading_.count({name, text, file_.path, line_}, 1);
+    }
+
+    void begin_topic(std::string line) {
+        // Remove the spaces after commas, because a space would end the list of settings.
+        for (std::size_t at; (at = line.find(", ")) != line.npos;) line.erase(at + 1, 1);
+        end_topic();
+        topic_ = Topic{.name = *described_field(line, "Topic:"), .path = file_.path, .line = line_};
+        topic_->partitions = count(line, "PartitionCount");
+        topic_->replication_factor =
+            static_cast<std::int16_t>(std::min(count(line, "ReplicationFactor"), INT16_MAX));
+        std::vector<Written> configs;
+        for (const auto& part : parts_of(described_field(line, "Configs:").value_or(""), ',')) {
+            if (const std::size_t equals = part.find('='); equals != part.npos) {
+                configs.push_back(
+                    {part.substr(0, equals), part.substr(equals + 1), file_.path, line_});
+            } else if (!configs.empty()) {
+                // The comma belongs to the value, as in cleanup.policy=compact,delete.
+                configs.back().value += "," + part;
+            }
+        }
+        for (const Written& each : configs) {
+            reading_.set(model::config::Scope::kTopic, each, topic_->config);
+        }
+    }
+
+    void add_partition(const std::string& line) {
+        if (!topic_ || described_field(line, "Topic:") != topic_->name) {
+            return reading_.refuse(file_.path, line_,
+                                   "expected a line with the PartitionCount of this topic first");
+        }
+        const auto ids = [&](const char* label) {
+            return parts_of(described_field(line, label).value_or(""), ',');
+        };
+        // During a reassignment, the list has both the old and the new replicas. Drop the replicas
+        // that are being removed. Also drop observers, which are never in the ISR.
+        std::vector<std::string> listed = ids("Replicas:");
+        for (const char* label : {"Removing Replicas:", "Observers:"}) {
+            for (const std::string& id : ids(label)) std::erase(listed, id);
+        }
+        std::vector<std::int32_t>& replicas = topic_->assignment.emplace_back();
+        for (const std::string& text : listed) {
+            const auto id = model::config::read_number(text).value_or(-1);
+            if (id < 0 || id > INT32_MAX || sim::contains(replicas, id)) break;
+            replicas.push_back(static_cast<std::int32_t>(id));
+        }
+        if (replicas.empty() || replicas.size() != listed.size()) {
+            reading_.refuse(file_.path, line_, "expected 'Replicas:' with the ids of brokers");
+        }
+        // Lower the replication factor to the number of remaining replicas. During a reassignment,
+        // the printed ReplicationFactor also counts the replicas that are being removed.
+        topic_->replication_factor = static_cast<std::int16_t>(
+            std::min<std::ptrdiff_t>(topic_->replication_factor, std::ssize(replicas)));
+        lagging_ += ids("Isr:").size() < replicas.size();
+    }
+
+    // Adds the current topic. It may have no partitions, because --topics-with-overrides omits
+    // them.
+    void end_topic() {
+        if (!topic_) return;
+        const auto& assignment = topic_->assignment;
+        if (!assignment.empty() && std::ssize(assignment) != topic_->partitions) {
+            reading_.refuse(file_.path, topic_->line,
+                            fmt::format("expected {} partitions of {}, but {} follow",
+                                        topic_->partitions, topic_->name, assignment.size()));
+        }
+        reading_.deployment.topics.push_back(*std::exchange(topic_, std::nullopt));
+    }
+
+    const InputFile& file_;
+    Reading& reading_;
+    std::optional<Topic> topic_;
+    int line_ = 0;
+    int lagging_ = 0;
+};
+
+bool has_topic_descriptions(const InputFile& file) {
+    return std::ranges::any_of(file.lines, [](const std::string& line) {
+        return is_line_of_topic(line) && line.find("Partition") != line.npos;
+    });
+}
+
+void read_topic_descriptions(const std::vector<InputFile>& files, Reading& reading) {
+    for (const InputFile& file : files) TopicDescriptions(file, reading).read();
+    std::vector<Node>& nodes = reading.deployment.nodes;
+    if (!nodes.empty()) return;
+    const std::set<std::int32_t> ids = reading.deployment.brokers_with_replicas();
+    for (const std::int32_t id : ids) nodes.push_back({.id = id});
+    if (ids.empty()) return;
+    const auto stated = reading.deployment.stated_brokers;
+    for (std::int32_t id = 1; std::ssize(nodes) < stated; ++id) {
+        if (!ids.contains(id)) nodes.push_back({.id = id});
+    }
+    reading.deployment.has_known_defaults = false;
+    reading.assume(Note::Weight::kLoss,
+                   fmt::format("The number of brokers is {}, judging by {}. They have volumes, no "
+                               "racks, and Kafka's defaults.",
+                               nodes.size(), stated ? "--brokers" : "the replicas"),
+                   files.front().path);
+}
+
+}  // namespace
+
+const Reader kTopicDescriptionsReader{Format::kTopicDescriptions,
+                                      "the output of kafka-topics --describe",
+                                      has_topic_descriptions, read_topic_descriptions};
+
+}  // namespace assize::scenarios::audit

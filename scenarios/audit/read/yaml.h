@@ -1,0 +1,47 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/plan/format/file_error.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::audit {
+
+/// A node of a YAML document. Aliases and merge keys are already resolved. A node that comes from
+/// an alias or a merge key keeps the position of its original definition.
+struct Yaml {
+    enum class Kind : std::uint8_t { kNull, kScalar, kList, kMap };
+
+    Kind kind = Kind::kNull;
+    std::string key = {};             // The node's key, if its parent is a map.
+    std::string text = {};            // The value of a scalar.
+    std::vector<Yaml> children = {};  // The children of a map have unique keys.
+    /// The line of the key, or of the node if it has no key. Lines count from 1. The value is 0 for
+    /// a missing node.
+    int line = 0;
+    int column = 0;           // Columns count from 0.
+    bool is_in_flow = false;  // True if the node is inside brackets or braces.
+    bool is_merged = false;   // True if a merge key added the node to its parent.
+    /// The line of an earlier entry with the same key, or 0 if there is no such entry.
+    int overridden_line = 0;
+
+    /// Returns the child with this key. Returns a null node with line 0 if the key does not exist.
+    const Yaml& operator[](std::string_view name) const;
+    /// True unless the node is null or missing.
+    explicit operator bool() const { return kind != Kind::kNull; }
+    /// True if the node has neither a text nor children.
+    bool is_empty() const { return text.empty() && children.empty(); }
+    /// Returns the texts of the children, with a separator between them.
+    std::string items(std::string_view separator) const;
+};
+
+/// Parses a YAML text, and returns its non-empty documents.
+/// Fails: the syntax is invalid, or there are too many nodes after aliases are expanded. The error
+/// never quotes the file.
+sim::Result<std::vector<Yaml>, FileError> read_yaml(const std::string& text,
+                                                    const std::string& path);
+
+}  // namespace assize::scenarios::audit

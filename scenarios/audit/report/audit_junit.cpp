@@ -1,0 +1,73 @@
+#include <fmt/format.h>
+
+#include "reports/words/sentences.h"
+#include "scenarios/audit/report/audit_report.h"
+#include "scenarios/audit/report/audit_words.h"
+#include "scenarios/search/batch/results/junit.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+std::string junit_body(const AuditResult& result, wording::Place place,
+                       const wording::Advice& advice) {
+    const Cell& cell = place.cell();
+    std::string text =
+        fmt::format("{}, in {} of {}\n{}\n{}\n", harm_sentence(result, place), cell.runs,
+                    reports::count_of(place.row->runs, "run"), cell.cause, advice.title);
+    if (cell.fix) {
+        for (const wording::EditText& edit : wording::edit_texts(cell.fix->edits)) {
+            text += fmt::format("{}\n{}\n", edit.instruction, edit.text);
+        }
+        if (advice.shares_lines) text += "Other fixes change these lines too: see audit.html.\n";
+        text += "Cost: " + cell.fix->price + "\n";
+    }
+    return cell.plan.empty() ? text : text + wording::replay_command(cell.plan) + "\n";
+}
+
+}  // namespace
+
+std::string audit_junit(const AuditResult& result, const std::string& git) {
+    const std::set<Harm>& fail_on = result.fail_on;
+    JunitSuite suite{"assize.audit",
+                     {{"git", git},
+                      {"reproduce", result.reproduce},
+                      {"completed", result.is_completed ? "true" : "false"}}};
+    const std::string incomplete =
+        "the audit has not completed: it was interrupted or killed, or is still running";
+    const std::vector<wording::Advice> advice = wording::advice_of(result);
+    for (const Row& row : result.rows) {
+        auto& outcomes = suite.cases.emplace_back(JunitCase{row.fault}).outcomes;
+        if (!has_harm(row, fail_on) && may_have_harm(row, fail_on)) {
+            outcomes.push_back({"error", row.why_unchecked, "unchecked"});
+        } else if (row.runs == 0) {
+            outcomes.push_back({"skipped", wording::why_empty(row)});
+        } else if (!has_harm(row, fail_on) && !result.is_completed) {
+            outcomes.push_back({"skipped", incomplete});
+        }
+        std::string tolerated;
+        for (const Harm harm : kAllHarms) {
+            const wording::Place place{&row, harm};
+            if (place.cell().runs == 0) continue;
+            const std::string body = junit_body(result, place, *advice_for(advice, place));
+            if (fail_on.contains(harm)) {
+                outcomes.push_back({"failure", harm_sentence(result, place),
+                                    std::string(wording::kHarmNames[harm].option), body});
+            } else {
+                tolerated += body + "\n";
+            }
+        }
+        if (!tolerated.empty()) outcomes.push_back({"system-out", "", "", tolerated});
+    }
+    if (!result.topics_left_out.empty()) {
+        const std::string topics = reports::count_of(std::ssize(result.topics_left_out), "topic");
+        suite.cases.emplace_back(JunitCase{"other-topics"})
+            .outcomes.push_back({"skipped", "not simulated: " + topics});
+    }
+    if (!result.is_completed) suite.cases.push_back({"audit", {{"error", incomplete}}});
+    if (result.broken_run)
+        suite.cases.push_back({"internal-error", {{"error", result.broken_run->message}}});
+    return to_junit(suite);
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,47 @@
+#pragma once
+
+#include <map>
+#include <set>
+#include <string>
+#include <string_view>
+
+#include "reports/document/document.h"
+#include "scenarios/audit/audit_result.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::audit {
+
+// Functions that format the result of an audit for people and for programs. They make no decisions
+// and read no files.
+
+/// Parses a list of impacts such as "lost,duplicated,write-outage". "any" means all impacts.
+/// Fails: a name is unknown. The error message gives this name and lists the valid names.
+sim::Result<std::set<Harm>, std::string> parse_harms(std::string_view names);
+/// Returns true if a run of `row` had one of `harms`.
+bool has_harm(const Row& row, const std::set<Harm>& harms);
+/// Returns true if `row` may have one of `harms` without the audit noticing, because some records
+/// were not checked.
+bool may_have_harm(const Row& row, const std::set<Harm>& harms);
+
+/// The files of the example runs. Only audit.html shows them.
+struct ExampleFiles {
+    std::map<std::string, std::string> pictures = {};  // SVG documents, by Cell::timeline.
+    /// The audit's folder, as it appears in the cells' paths. Links are relative to this folder.
+    std::string folder = {};
+};
+
+/// Returns the report: the overall result, the input, the table, the fixes, the bugs and the
+/// assumptions. The main sections contain every note that can change the result, and all edits. The
+/// edits can be applied together. The last section has the command that repeats the audit.
+reports::Document audit_document(const AuditResult& result, const ExampleFiles& files = {});
+/// Returns a report that has only a result line, the input and the assumptions. It needs no runs.
+reports::Document input_document(const AuditResult& result, std::string sentence);
+
+/// Returns audit.json. `git` is the revision of the program.
+std::string audit_json(const AuditResult& result, const std::string& git);
+/// Returns a JUnit file with one test case for each row. A test case is a failure if the row has an
+/// impact in `result.fail_on`. It is an error if the audit could not tell whether the row has such
+/// an impact. An incomplete audit and a broken run each add one error.
+std::string audit_junit(const AuditResult& result, const std::string& git);
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,305 @@
+#include "scenarios/audit/search/fix_search.h"
+
+#include <algorithm>
+#include <set>
+
+#include "scenarios/audit/read/read_files.h"
+#include "sim/stable_sort.h"
+
+namespace assize::scenarios::audit {
+
+namespace {
+
+using Indexes = std::vector<std::size_t>;
+
+/// Returns the indexes in `earlier` that are not in `later`, followed by the indexes in `later`.
+Indexes followed_by(Indexes earlier, const Indexes& later) {
+    for (const std::size_t each : later) std::erase(earlier, each);
+    earlier.insert(earlier.end(), later.begin(), later.end());
+    return earlier;
+}
+
+Indexes without_index(Indexes indexes, std::size_t index) {
+    std::erase(indexes, index);
+    return indexes;
+}
+
+/// Returns a minimal subset of the candidates for which `clears` returns true. Minimal means that
+/// `clears` returns false if any one candidate is removed. Returns an empty list if no such subset
+/// was found.
+Indexes smallest_subset(const Indexes& candidates,
+                        const std::function<bool(const Indexes&)>& clears) {
+    for (const std::size_t each : candidates) {
+        if (clears({each})) return {each};
+    }
+    Indexes set;
+    for (const std::size_t each : candidates) {
+        set.push_back(each);
+        if (!clears(set)) continue;
+        for (std::size_t i = set.size() - 1; i-- > 0;) {
+            if (clears(without_index(set, set[i]))) set = without_index(set, set[i]);
+        }
+        return set;
+    }
+    return {};
+}
+
+}  // namespace
+
+bool FixSearch::search(AuditResult& result, const RowRuns::Stop& stop) {
+    set_goals(result);
+    bool is_stopped = false;
+    while (true) {
+        wanted_.clear();
+        fix_each();
+        if (wanted_.empty()) reconcile();
+        if (wanted_.empty() || is_stopped) break;
+        wanted_.resize(std::min(wanted_.size(), 2 * runs_.batch_size()));
+        is_stopped = !runs_.run(wanted_, stop);
+    }
+    fill(result);
+    return wanted_.empty();
+}
+
+void FixSearch::set_goals(const AuditResult& result) {
+    goals_.clear();
+    for (const Harm harm : kAllHarms) {
+        const auto is_clear = [&](const Row& row) { return row.cells[harm].runs == 0; };
+        if (std::ranges::all_of(result.rows, is_clear)) continue;
+        // For data loss, the fixes change only the affected topics. For other impacts, the fixes
+        // may change any topic, because the cause can be an internal topic. All rows get the same
+        // candidates, so that their fixes are similar.
+        std::set<std::size_t> groups;
+        for (const Row& row : result.rows) {
+            const Indexes& harmed = row.cells[harm].groups;
+            if (harm == Harm::kLost) groups.insert(harmed.begin(), harmed.end());
+        }
+        Set set;
+        for (Candidate& each : candidate_changes(runs_.deployment(), runs_.cluster(), harm,
+                                                 Indexes(groups.begin(), groups.end()))) {
+            const auto known = std::ranges::find(candidates_, each);
+            set.push_back(static_cast<std::size_t>(known - candidates_.begin()));
+            if (known == candidates_.end()) candidates_.push_back(std::move(each));
+        }
+        for (std::size_t row = 0; row < result.rows.size(); ++row) {
+            if (is_clear(result.rows[row])) continue;
+            Goal goal{.row = row,
+                      .harm = harm,
+                      .candidates = set,
+                      .has_loss = result.rows[row].cells[Harm::kLost].runs > 0};
+            std::erase_if(goal.candidates, [&](std::size_t each) {
+                return !can_affect(candidates_[each], result.rows[row].fault);
+            });
+            const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+            for (std::size_t run = 0; run < runs.size(); ++run) goal.runs.push_back(run);
+            sim::stable_partition(goal.runs, [&](std::size_t run) { return runs[run]->has(harm); });
+            goals_.push_back(std::move(goal));
+        }
+    }
+    sim::stable_sort(
+        goals_, {}, [&](const Goal& goal) { return urgency_of(result.rows[goal.row], goal.harm); });
+}
+
+void FixSearch::fix_each() {
+    using enum Cell::Remedy;
+    std::size_t most = 0;
+    for (Goal& goal : goals_) {
+        is_waiting_ = false;
+        goal.fix = smallest_fix(goal, {});
+        Set& earlier = earlier_fixes_[{goal.row, goal.harm}];
+        if (!is_waiting_) earlier = goal.fix;
+        const auto refutes_earlier = [&](std::size_t run) {
+            return refutes(goal, {*cluster_with(earlier), goal.row, run});
+        };
+        if (!earlier.empty() && std::ranges::any_of(goal.runs, refutes_earlier)) earlier.clear();
+        goal.fix = earlier;
+        goal.remedy = !goal.fix.empty() ? kFound : is_waiting_ ? kOutOfTime : kNone;
+        // Finding a fix for data loss may take many small batches of runs, so each batch should end
+        // quickly. Limit the batch, so that less urgent goals get only the workers that would
+        // otherwise be idle.
+        if (goal.harm == Harm::kLost && is_waiting_)
+            most = std::max(wanted_.size(), runs_.workers());
+    }
+    if (most > 0) wanted_.resize(std::min(wanted_.size(), most));
+}
+
+/// Tests all fixes together. If the impact of a cell comes back, searches for another fix for this
+/// cell. If there is no other fix, or if the impact comes back a second time, resolve_conflict()
+/// drops one of the conflicting fixes.
+void FixSearch::reconcile() {
+    std::set<std::pair<std::size_t, Harm>> replaced;
+    while (true) {
+        const Set all = all_fixes();
+        Goal* harmed = nullptr;
+        for (Goal& goal : goals_) {
+            is_waiting_ = false;
+            if (!goal.fix.empty() && refuting_run(goal, all, goal.runs) && !harmed) harmed = &goal;
+        }
+        if (!wanted_.empty()) return;
+        if (!harmed) {
+            reconciled_ = all;
+            return;
+        }
+        const bool is_first = replaced.emplace(harmed->row, harmed->harm).second;
+        const Set other = is_first ? smallest_fix(*harmed, all) : Set{};
+        if (is_waiting_) return;
+        if (other.empty()) resolve_conflict(*harmed, all);
+        if (is_waiting_) return;
+        if (!other.empty()) harmed->fix = other;
+    }
+}
+
+/// Resolves a conflict in which the fix of `goal` works alone, but not together with the other
+/// fixes. Looks for a change in `all` whose removal makes the fix work again. If that change is
+/// used only by fixes for less serious impacts, drops those fixes. Otherwise drops the fix of
+/// `goal`.
+void FixSearch::resolve_conflict(Goal& goal, const Set& all) {
+    std::vector<Goal*> losers{&goal};
+    for (const std::size_t candidate : all) {
+        std::vector<Goal*> users;
+        for (Goal& each : goals_) {
+            if (sim::contains(each.fix, candidate)) users.push_back(&each);
+        }
+        const auto is_as_bad = [&](const Goal* user) { return user->harm <= goal.harm; };
+        if (std::ranges::any_of(users, is_as_bad)) continue;
+        if (refuting_run(goal, without_index(all, candidate), goal.runs)) continue;
+        losers = users;
+        break;
+    }
+    if (is_waiting_) return;
+    for (Goal* each : losers) {
+        each->fix.clear();
+        each->remedy = Cell::Remedy::kConflict;
+    }
+}
+
+/// Returns a set of candidates that prevents the goal's impact, both alone and when it is applied
+/// after `others`. Returns an empty set if the search found no such set.
+FixSearch::Set FixSearch::smallest_fix(const Goal& goal, const Set& others) {
+    const auto refuted_by = [&](const Set& set, const Runs& runs) {
+        const auto run = refuting_run(goal, followed_by(others, set), runs);
+        return run ? run : refuting_run(goal, set, runs);
+    };
+    Runs hardest{goal.runs.front()};
+    const auto clears = [&](const Set& each) { return !refuted_by(each, hardest); };
+    Set without_sync = goal.candidates;
+    std::erase_if(without_sync, [&](std::size_t each) {
+        return candidates_[each].front().key.find("flush.") != std::string::npos;
+    });
+    while (true) {
+        Set set = smallest_subset(without_sync, clears);
+        if (set.empty()) set = smallest_subset(goal.candidates, clears);
+        const auto run = set.empty() ? std::nullopt : refuted_by(set, goal.runs);
+        if (!run) return set;
+        hardest.insert(hardest.begin(), *run);
+    }
+}
+
+/// Tests the changes in `set` on `runs`. Returns the first run in which the changes do not fix the
+/// goal's cell. If a result is missing, requests the run and sets `is_waiting_`.
+std::optional<std::size_t> FixSearch::refuting_run(const Goal& goal, const Set& set,
+                                                   const Runs& runs) {
+    if (is_waiting_) return std::nullopt;
+    const std::optional<std::size_t> cluster = cluster_with(set);
+    if (!cluster) return runs.front();
+    for (std::size_t i = 0; i < runs.size(); ++i) {
+        const RowRuns::Job job{*cluster, goal.row, runs[i]};
+        if (refutes(goal, job)) return runs[i];
+        if (runs_.find(job)) continue;
+        // These changes have passed `i` runs and are likely to pass more, so request about `i`
+        // further runs in one batch.
+        for (std::size_t next = i; next <= 2 * i && next < runs.size(); ++next) {
+            const RowRuns::Job wanted{*cluster, goal.row, runs[next]};
+            if (!runs_.find(wanted)) wanted_.push_back(wanted);
+        }
+        is_waiting_ = true;
+        break;
+    }
+    return std::nullopt;
+}
+
+/// Returns true if the job's result shows that the change does not fix the goal's cell. Returns
+/// false if the job has not been run yet.
+bool FixSearch::refutes(const Goal& goal, const RowRuns::Job& job) const {
+    const RunHarm* run = runs_.find(job);
+    if (!run) return false;
+    const RunHarm& before = *runs_.find({RowRuns::kUnchanged, job.row, job.run});
+    // Reject a change that leaves the cluster down or unreadable, because that would hide data
+    // loss.
+    if (run->has(Harm::kNotRecovered) && !before.has(Harm::kNotRecovered)) return true;
+    if (run->is_unchecked() && !before.is_unchecked()) return true;
+    // Also reject the change if this run had the impact before the change, and now has an unknown
+    // result.
+    const bool is_unknown =
+        !run->has_verdict || (run->is_unchecked() && is_harm_to_records(goal.harm));
+    if (is_unknown && before.has(goal.harm)) return true;
+    return run->has(goal.harm) || (run->has(Harm::kLost) && !goal.has_loss);
+}
+
+FixSearch::Set FixSearch::all_fixes() const {
+    Set all;
+    for (const Goal& goal : goals_) all = followed_by(goal.fix, all);
+    return all;
+}
+
+std::vector<Change> FixSearch::changes_in(const Set& set) const {
+    std::vector<Change> changes;
+    for (const std::size_t candidate : set) {
+        for (const Change& change : candidates_[candidate]) {
+            std::erase_if(changes, [&](const Change& earlier) {
+                return earlier.scope == change.scope && earlier.key == change.key &&
+                       earlier.topics == change.topics;
+            });
+            changes.push_back(change);
+        }
+    }
+    return changes;
+}
+
+std::optional<std::size_t> FixSearch::cluster_with(const Set& set) {
+    const auto [place, is_new] = clusters_.try_emplace(set);
+    if (is_new) place->second = runs_.cluster_with(changes_in(set));
+    return place->second;
+}
+
+Fix FixSearch::fix_of(const Set& set, const std::vector<std::size_t>& rows) {
+    std::vector<const RunHarm*> before;
+    std::vector<const RunHarm*> after;
+    for (const std::size_t row : rows) {
+        const std::vector<const RunHarm*> runs = runs_.unchanged(row);
+        for (std::size_t run = 0; run < runs.size(); ++run) {
+            const RunHarm* repeated = runs_.find({*cluster_with(set), row, run});
+            if (!repeated || !repeated->has_verdict || repeated->is_unchecked()) continue;
+            before.push_back(runs[run]);
+            after.push_back(repeated);
+        }
+    }
+    const std::vector<Change> changes = changes_in(set);
+    return {.changes = changes,
+            .edits = edits_of(changes, runs_.deployment()),
+            .price = price_of(before, after),
+            .runs = static_cast<std::int64_t>(after.size())};
+}
+
+void FixSearch::fill(AuditResult& result) {
+    Indexes rows;
+    for (const Goal& goal : goals_) {
+        Cell& cell = result.rows[goal.row].cells[goal.harm];
+        cell.remedy = goal.remedy;
+        cell.fix.reset();
+        if (goal.fix.empty()) continue;
+        cell.fix = fix_of(goal.fix, {goal.row});
+        // The report merges identical fixes, so measure their cost over all rows that share the
+        // fix.
+        Indexes alike;
+        for (const Goal& other : goals_) {
+            if (other.fix == goal.fix) alike = followed_by(alike, {other.row});
+        }
+        if (alike.size() > 1) cell.fix->price = fix_of(goal.fix, alike).price;
+        rows = followed_by(rows, {goal.row});
+    }
+    result.all_fixes.reset();
+    if (!rows.empty() && all_fixes() == reconciled_) result.all_fixes = fix_of(reconciled_, rows);
+}
+
+}  // namespace assize::scenarios::audit

@@ -1,0 +1,183 @@
+#include "scenarios/cli/inspect/replay.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <optional>
+#include <utility>
+
+#include "checkers/caveat_list.h"
+#include "checkers/verdict_inputs.h"
+#include "reports/json/verdict_json.h"
+#include "reports/words/quoting.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/launch/first_difference.h"
+#include "scenarios/launch/load_plan.h"
+#include "scenarios/launch/run_experiments.h"
+#include "scenarios/launch/run_output.h"
+#include "scenarios/launch/saved_run.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/permissions.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/serve/session_replay.h"
+#include "sim/native/os/subprocess.h"
+
+namespace assize::scenarios {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+/// A plan with the results of its last run, if they exist.
+struct SavedPlan {
+    std::string plan_path;
+    fs::path folder;
+    std::optional<reports::RunSummary> summary = std::nullopt;
+
+    /// Returns true if the run had real clients, even if their session is missing now.
+    bool is_served() const {
+        return has_session(plan_path) || (summary && sim::contains(summary->files, kSessionFile));
+    }
+};
+
+sim::Result<SavedPlan, LoadError> find_saved_plan(const std::string& path) {
+    SavedPlan saved{.plan_path = path, .folder = fs::path(path).parent_path()};
+    std::error_code ignored;
+    if (fs::is_directory(path, ignored)) {
+        saved.folder = path;
+        saved.plan_path = (saved.folder / kPlanFile).string();
+    }
+    const std::string verdict = (saved.folder / kVerdictFile).string();
+    // Load the saved verdict only for plan.toml. The folder may also contain a minimized plan,
+    // which produces different events.
+    if (fs::path(saved.plan_path).filename() != kPlanFile) return saved;
+    TRY(confine_run_folder(saved.folder).map_error(bad_input));
+    if (auto real = refuse_unrepeatable_run(saved.folder)) return sim::Failure(std::move(*real));
+    if (!fs::exists(verdict, ignored)) return saved;
+    const auto text = TRY(read_text(verdict));
+    auto summary = reports::read_verdict_json(text, verdict, checkers::list_caveats());
+    if (!summary) return sim::Failure(bad_input(summary.error()));
+    saved.summary = std::move(*summary);
+    return saved;
+}
+
+sim::Result<Plan, LoadError> read_saved_plan(const SavedPlan& saved) {
+    const auto text = TRY(read_text(saved.plan_path));
+    if (!is_plan(text)) {
+        return sim::Failure(
+            bad_input(fmt::format("{} is not a plan; run a scenario with: assize run {}",
+                                  saved.plan_path, reports::for_shell(saved.plan_path))));
+    }
+    return load_plan({.path = saved.plan_path});
+}
+
+/// Describes how the replay differs from the saved run.
+std::string what_differs(const SavedPlan& saved, const reports::RunSummary& now,
+                         const LiveRun& again) {
+    std::string what = fmt::format(
+        "the replay differs from the saved run (trace hash {} before, {} now)",
+        reports::hash_text(saved.summary->trace_hash), reports::hash_text(now.trace_hash));
+    if (saved.summary->git != now.git || saved.summary->version != now.version) {
+        what += fmt::format("; the saved run used assize {} ({}), and the replay used {} ({})",
+                            saved.summary->version, saved.summary->git, now.version, now.git);
+    } else if (now.target) {
+        what +=
+            "; a run repeats only with the same jars and the same Java, so check whether you "
+            "have rebuilt Kafka";
+    }
+    const auto before = read_events_in(saved.folder, saved.summary->verdict);
+    if (!before) return what + "\n  the saved trace cannot be read: " + before.error();
+    return what + "\n  " +
+           first_difference(before->log, again.log).value_or("all events are the same") +
+           difference_in_nodes(saved.folder / kNodesFolder, again);
+}
+
+/// The options in the advice belong to `assize run`, and not to this command.
+void note_command_for_advice(reports::RunSummary& summary, const std::string& command) {
+    if (std::ranges::any_of(summary.verdict.advice, &checkers::Advice::tested))
+        summary.notes.push_back(fmt::format("to try the advice, add its options to `{}`", command));
+}
+
+/// The arguments of the saved advice refer to the user's scenario, which only the run had.
+void copy_experiments(const reports::RunSummary& saved, reports::RunSummary& summary) {
+    summary.needed_faults = saved.needed_faults;
+    summary.verdict.advice = saved.verdict.advice;
+    summary.rejected_advice = saved.rejected_advice;
+    note_command_for_advice(summary, saved.reproduce);
+}
+
+}  // namespace
+
+ExitCode run_replay(const ReplayOptions& options, const CommonOptions& common) {
+    const auto saved = find_saved_plan(options.path);
+    if (!saved) return print_error(saved.error());
+    const auto plan = read_saved_plan(*saved);
+    if (!plan) return print_error(plan.error());
+
+    const std::string reproduce = "assize replay " + reports::for_shell(options.path) +
+                                  policy_options(options.caveats, options.strict) +
+                                  permission_options();
+    const bool is_served = saved->is_served();
+    if (!is_served && !options.as_plan.empty()) {
+        return print_error(
+            ExitCode::kUsage,
+            fmt::format("--as-plan is only for sessions of assize serve; {} has no real clients",
+                        saved->plan_path));
+    }
+    const LiveOptions live{
+        .reproduce = reproduce,
+        .history_file = options.history,
+        .history_sends_max = SIZE_MAX,
+        .limits = options.limits,
+        .caveats = options.caveats,
+        .metrics_file = options.metrics.file_in(saved->folder),
+        .sees_nodes = !saved->summary || saved->summary->verdict.not_checked.empty(),
+        .strict = options.strict,
+        .before_verdict = [&](RunResult& result, auto&, checkers::OutsideEvidence& outside) {
+            if (saved->summary && saved->summary->verdict.command_failure)
+                result.notes.insert(result.notes.begin(),
+                                    "a replay repeats only the requests. In the session itself, " +
+                                        saved->summary->verdict.command_failure->what);
+            // Mark the interruption here, because a recording does not show that a signal ended the
+            // session.
+            if (saved->summary && !saved->summary->completed && !saved->summary->stopped_early)
+                outside.unknowns.emplace_back("the session was interrupted");
+        }};
+    const auto replayed =
+        is_served ? replay_session(*plan, saved->plan_path, options.as_plan, live, common)
+                  : run_live(*plan, live, common);
+    if (!replayed) return print_error(replayed.error());
+    const LiveRun& again = *replayed;
+    if (!again.result.has_verdict()) {
+        return print_run_error(*plan, saved->plan_path, again.result, reproduce);
+    }
+    reports::RunSummary summary = summary_of(*plan, saved->plan_path, again.result, reproduce);
+    const bool is_same = !saved->summary || saved->summary->trace_hash == summary.trace_hash;
+    if (saved->summary && is_same && summary.is_replayable())
+        summary.determinism = reports::Determinism::kChecked;
+    if (!is_same) summary.exit_code.reset();
+    if (!is_same && summary.target) summary.target->is_replayable = false;
+    if (saved->summary && is_same) {
+        copy_experiments(*saved->summary, summary);
+    } else if (!is_served) {
+        const std::string text = read_text(saved->plan_path).value_or("");
+        run_experiments({*plan, {.path = saved->plan_path}, text}, again.result, summary, common,
+                        options.limits);
+        note_command_for_advice(summary, "assize run " + reports::for_shell(saved->plan_path));
+    }
+    print_report(summary, again, common);
+    print_plan_errors(saved->plan_path, again.result);
+    // If a limit stopped either run early, different trace hashes do not indicate non-determinism.
+    const bool is_partial =
+        again.result.stopped_early || (saved->summary && saved->summary->stopped_early);
+    if (!is_same && is_partial) {
+        print_error(ExitCode::kUndecided,
+                    "the traces were not compared, because a limit stopped one of the runs");
+    }
+    if (is_same || is_partial) return exit_code_of(again.result);
+    return print_error(ExitCode::kNonDeterminism, what_differs(*saved, summary, again));
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,118 @@
+#include "scenarios/kafka/inside/final_files.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <map>
+#include <set>
+
+#include "checkers/check.h"
+#include "checkers/core/witness.h"
+#include "scenarios/kafka/inside/replica_files.h"
+#include "scenarios/kafka/nodes/settings.h"
+#include "sim/disk/disk.h"
+#include "sim/host.h"
+#include "sim/native/os/input_file.h"
+
+namespace assize::scenarios::real {
+
+namespace {
+
+/// Adds the files in one folder of a node's disk, if the folder exists. The simulated disk is used
+/// if the real folder still has what a power loss or a wipe has destroyed.
+void read_replica_folder(const std::string& folder, Nodes& nodes, const sim::Disk& disk,
+                         ReplicaFiles& replica) {
+    const bool is_real = nodes.node(replica.broker).has_current_files();
+    const std::filesystem::path real = nodes.folder() / in_data_folder(replica.broker, folder);
+    std::error_code error;
+    if (is_real ? !std::filesystem::exists(real, error) : !disk.exists(folder)) return;
+    if (replica.files) replica.error = "it is in two log directories";
+    replica.files.emplace();
+    std::set<std::filesystem::path> paths;
+    if (is_real) paths.insert(std::filesystem::directory_iterator(real, error), {});
+    if (!is_real) std::ranges::copy(disk.paths_below(folder), std::inserter(paths, paths.end()));
+    if (error) replica.error = error.message();
+    for (const std::filesystem::path& path : paths) {
+        const std::string name = path.filename().string();
+        // The log cleaner may have been stopped while it replaced segments by a ".swap" file.
+        if (!name.ends_with(".log") && !name.ends_with(".log.swap") && name != "partition.metadata")
+            continue;
+        std::string& content = (*replica.files)[name];
+        if (auto text = is_real ? os::read_whole_file(path.string()) : std::string())
+            content = *text;
+        else
+            replica.error = "cannot read " + name;
+        if (!is_real) content = model::wire::Bytes(disk.peek(path.string()).value()).text();
+    }
+}
+
+PartitionFiles facts_of_partition(const std::string& name, const checkers::RunState& run) {
+    PartitionFiles partition{.name = name,
+                             .is_compacted = run.may_compact(name),
+                             .had_unclean_election = run.losses().unclean_in_view().contains(name),
+                             .last_event = run.last_event()};
+    const std::uint32_t number = run.ledger().find_partition(name);
+    if (number == checkers::state::kNoNumber) return partition;
+    if (const auto* read = run.ledger().record_index().final_read(number)) {
+        partition.read_from = read->final_from;
+        partition.read_end = read->final_end;
+    }
+    return partition;
+}
+
+ReplicaFiles::Role role_of_broker(const model::metadata::PartitionRegistration* state,
+                                  model::BrokerId broker) {
+    using enum ReplicaFiles::Role;
+    if (!state) return kOther;
+    if (state->leader == broker) return kLeader;
+    if (model::metadata::contains(state->isr, broker)) return kInSync;
+    return model::metadata::contains(state->elr, broker) ? kEligible : kOther;
+}
+
+}  // namespace
+
+std::vector<std::string> check_replica_files(const Plan& plan, const ClusterUnderTest& cluster,
+                                             Nodes& nodes,
+                                             const model::metadata::MetadataImage& image,
+                                             checkers::CheckerSet& checked,
+                                             checkers::OutsideEvidence& outside) {
+    auto claims = claims_of_loss(checked.run_state());
+    // The records of real clients do not carry the names by which the files are searched.
+    if (plan.real_clients) claims.clear();
+    for (const auto& [topic, id] : image.topics.ids_by_name()) {
+        for (std::size_t i = 0; i < image.topics.find(id)->partitions.size(); ++i)
+            claims.try_emplace(fmt::format("{}-{}", topic, i));
+    }
+    std::map<std::string, std::vector<std::string>> log_dirs;
+    for (const model::NodeConfig& node : plan.cluster.nodes) {
+        if (node.is_broker())
+            log_dirs[node.name()] = model::config_of(plan.cluster, node)->log_dirs;
+    }
+    FileFindings findings;
+    for (auto& [name, lost] : claims) {
+        PartitionFiles partition = facts_of_partition(name, checked.run_state());
+        partition.lost = std::move(lost);
+        const auto* topic = image.topics.find(checkers::topic_of(name));
+        const auto* state =
+            topic ? topic->partition(std::stoi(name.substr(name.rfind('-') + 1))) : nullptr;
+        if (topic) partition.topic_id = to_string(topic->id);
+        for (const model::NodeConfig& node : plan.cluster.nodes) {
+            ReplicaFiles replica{node.name(), role_of_broker(state, node.id)};
+            // Only a cluster that still leads the partition keeps its ISR up to date.
+            replica.is_serving = state && state->leader && node.is_broker() &&
+                                 cluster.broker_state(node.name()) == model::BrokerState::kRunning;
+            for (const std::string& each : log_dirs[node.name()]) {
+                const auto folder = ("/" / std::filesystem::path(each) / name).lexically_normal();
+                read_replica_folder(folder.string(), nodes, cluster.host(node.name()).disk(),
+                                    replica);
+            }
+            if (replica.files || (state && model::metadata::contains(state->replicas, node.id)))
+                partition.replicas.push_back(std::move(replica));
+        }
+        examine(partition, findings);
+    }
+    return report_files(findings, checked, outside);
+}
+
+}  // namespace assize::scenarios::real

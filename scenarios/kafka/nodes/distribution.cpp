@@ -1,0 +1,345 @@
+#include "scenarios/kafka/nodes/distribution.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+#include <openssl/sha.h>
+#include <pwd.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <cerrno>
+#include <cstdio>
+#include <cstdlib>
+#include <fstream>
+#include <map>
+#include <optional>
+#include <sstream>
+#include <system_error>
+
+#include "model/config/unsupported.h"
+#include "model/config/words.h"
+#include "scenarios/kafka/nodes/java.h"
+#include "scenarios/plan/kafka_release.h"
+#include "scenarios/plan/permissions.h"
+#include "sim/native/os/output_file.h"
+#include "sim/native/os/owned_descriptor.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios::real {
+namespace {
+
+constexpr std::string_view kPomOfKafka =
+#include "scenarios/kafka/nodes/pom.xml.inc"
+    ;
+constexpr std::string_view kFolderInstead =
+    "unpack a release from kafka.apache.org/downloads, and name it: --on kafka:FOLDER";
+
+/// Distribution::sha256 of the releases that the scenario library uses. It depends on pom.xml.
+constexpr std::pair<std::string_view, std::string_view> kSumsOfReleases[] = {
+    {"3.9.2", "81595d4e8062f869e8c2dbfe5e6904e7f2da31a4b1f6d1c52a905baa4729129a"},
+    {"4.3.1", "9fa29232e2238db78537e88e31e3fc1fa53f9d475c9c570e20d6736c71d9b366"},
+    {"4.4.0", "de1c9b4e4189cf4c1c22d57083b1383464f210d872b625a05a901a2d27d4df83"},
+};
+
+std::optional<std::filesystem::path> program_in_path(std::string_view name) {
+    const char* path = std::getenv("PATH");
+    for (const std::string_view folder : model::config::Words(path ? path : "", ':')) {
+        const std::filesystem::path program = std::filesystem::path(folder) / name;
+        if (access(program.c_str(), X_OK) == 0) return std::filesystem::absolute(program);
+    }
+    return std::nullopt;
+}
+
+/// Returns a Distribution in which only the fields about Java are set.
+sim::Result<Distribution, std::string> find_java() {
+    const char* home = std::getenv("JAVA_HOME");
+    const auto java =
+        home && *home ? std::filesystem::absolute(home) / "bin/java" : program_in_path("java");
+    if (!java) {
+        return sim::Failure(std::string(
+            "Java is missing: there is no java in PATH, and JAVA_HOME is not set. Kafka needs Java "
+            "17 or later; in Debian that is the package default-jre-headless"));
+    }
+    const auto answer = os::run_and_capture({java->string(), "--version"},
+                                            os::StandardError::kDropped, kJavaOptionVariables);
+    if (!answer) {
+        return sim::Failure(fmt::format(
+            "Java is missing: {} cannot be started; correct JAVA_HOME or PATH", java->string()));
+    }
+    // JVM warnings or the output of a wrapper script can precede the line "openjdk 17.0.15".
+    std::istringstream lines(answer->exit_status == 0 ? answer->standard_output : "");
+    for (std::string line; std::getline(lines, line);) {
+        std::string product;
+        std::string version;
+        std::istringstream(line) >> product >> version;
+        if ((product != "openjdk" && product != "java") || std::atoi(version.c_str()) <= 0)
+            continue;
+        return Distribution{
+            .version = {}, .java = *java, .java_version = version, .jars = {}, .derived = {}};
+    }
+    return sim::Failure(fmt::format(
+        "the version of Java is unknown: `{} --version` printed no version (exit code {}). Java 8 "
+        "and earlier do not have that option, and are too old for Kafka. JAVA_HOME can name "
+        "another Java",
+        java->string(), answer->exit_status));
+}
+
+sim::Result<void, std::string> check_release(const Distribution& found, const KafkaChoice& choice,
+                                             const model::ClusterConfig& cluster) {
+    if (choice.is_for_clients) {
+        if (found.is_at_least(3, 0)) return {};
+        return sim::Failure(
+            fmt::format("the Java clients {} are too old: use 3.0 or later", found.version));
+    }
+    if (cluster.zookeepers > 0 && found.is_at_least(4, 0)) {
+        return sim::Failure(
+            fmt::format("the plan has ZooKeeper, which Kafka {} no longer supports: use --on {}",
+                        found.version, to_string(default_kafka_for(cluster))));
+    }
+    if (found.is_at_least(3, 5)) return {};
+    return sim::Failure(fmt::format(
+        "Kafka {} does not have the versions of requests that our clients send: use 3.5 or later",
+        found.version));
+}
+
+sim::Result<void, std::string> check_versions(const Distribution& found, const KafkaChoice& choice,
+                                              const model::ClusterConfig& cluster) {
+    TRY(check_release(found, choice, cluster));
+    const int needed = choice.is_for_clients || found.is_at_least(4, 0) ? 17 : 11;
+    if (found.java_release() >= needed) return {};
+    return sim::Failure(fmt::format(
+        "Java is too old: Kafka {} needs Java {} or later, and {} is Java {}. JAVA_HOME can name "
+        "another one",
+        found.version, needed, found.java.string(), found.java_version));
+}
+
+sim::Result<void, std::string> fetch_jars(const std::string& version,
+                                          const std::filesystem::path& folder) {
+    const auto maven = program_in_path("mvn");
+    if (!maven) {
+        return sim::Failure(fmt::format(
+            "Maven is missing: there is no mvn in PATH to fetch Kafka {}. Install it (in Debian, "
+            "the package maven), or {}",
+            version, kFolderInstead));
+    }
+    TRY(os::write_whole_file(folder / "pom.xml", kPomOfKafka));
+    // Unlike a node, Maven inherits the user's Java options, because they may configure a proxy
+    // server.
+    const auto fetched =
+        run_to_end({maven->string(), "--batch-mode", "--quiet", "--strict-checksums",
+                    "-Dkafka.version=" + version,
+                    "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies",
+                    "-DoutputDirectory=" + folder.string()},
+                   {.file = (folder / "maven.log").string(), .folder = folder.string()});
+    if (fetched) return {};
+    return sim::Failure(fmt::format(
+        "Maven could not fetch Kafka {}: the network is missing, or Maven Central has no such "
+        "version. Without a network, {}. Maven wrote:\n{}",
+        version, kFolderInstead, fetched.error()));
+}
+
+/// Returns the jars in a folder, or in its libs/, ordered by name.
+std::vector<std::filesystem::path> jars_in(std::filesystem::path folder) {
+    std::error_code error;
+    if (std::filesystem::is_directory(folder / "libs", error)) folder /= "libs";
+    folder = std::filesystem::canonical(folder, error);
+    std::vector<std::filesystem::path> jars;
+    for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
+        if (entry.path().extension() == ".jar") jars.push_back(entry.path());
+    }
+    std::ranges::sort(jars);
+    return jars;
+}
+
+/// Returns the version from the name of the broker's jar, such as kafka_2.13-4.4.0.jar.
+std::optional<std::string> version_of_jars(const std::vector<std::filesystem::path>& jars) {
+    // The last match is used, because the main jar sorts after its -sources.jar and -test.jar.
+    std::optional<std::string> version;
+    for (const std::filesystem::path& jar : jars) {
+        const std::string name = jar.stem().string();
+        if (model::config::matches("kafka_*-*", name)) version = name.substr(name.find('-') + 1);
+    }
+    return version;
+}
+
+/// Fails: One of Kafka's jars has two versions, as after an incremental build. Java would silently
+/// use the classes of the first one.
+sim::Result<void, std::string> check_unique(const std::vector<std::filesystem::path>& jars) {
+    std::map<std::string, std::string> by_artifact;
+    for (const std::filesystem::path& jar : jars) {
+        const std::string name = jar.filename().string();
+        std::size_t dash = name.find('-');
+        while (dash != name.npos && !std::isdigit(name[dash + 1])) dash = name.find('-', dash + 1);
+        const auto has = [&](const char* part) { return name.find(part, dash) != name.npos; };
+        if (!name.starts_with("kafka") || has("-test") || has("-sources") || has("doc.")) continue;
+        if (const auto [first, is_new] = by_artifact.emplace(name.substr(0, dash), name); !is_new) {
+            return sim::Failure(fmt::format("`{}` has both {} and {}: remove one of them",
+                                            jar.parent_path().string(), first->second, name));
+        }
+    }
+    return {};
+}
+
+/// Returns the cache folder for derived files. Java's class archive is valid only for the same Java
+/// and the same jars. So the folder's name depends on the Java version, and on the path and date of
+/// each jar.
+std::filesystem::path derived_folder_of(const Distribution& found) {
+    sim::RunningHash hash;
+    hash.add(found.java_version);
+    std::vector<std::filesystem::path> files = found.jars;
+    files.push_back(found.java);
+    for (const std::filesystem::path& file : files) {
+        std::error_code error;
+        const auto date = std::filesystem::last_write_time(file, error).time_since_epoch();
+        hash.add(file.string());
+        hash.add(static_cast<std::uint64_t>(date.count()));
+    }
+    return cache_folder() / fmt::format("derived-{}-{:016x}", found.version, hash.value());
+}
+
+std::string sha256_in_hex(std::string_view bytes) {
+    std::array<unsigned char, SHA256_DIGEST_LENGTH> sum{};
+    SHA256(reinterpret_cast<const unsigned char*>(bytes.data()), bytes.size(), sum.data());
+    return fmt::format("{:02x}", fmt::join(sum, ""));
+}
+
+/// Computes Distribution::sha256. A process reads the same jars only once, because they are large.
+std::string sum_of_jars(const Distribution& found) {
+    static std::map<std::filesystem::path, std::string> known;
+    std::string& sum = known[found.derived];
+    if (!sum.empty()) return sum;
+    std::string lines;
+    for (const std::filesystem::path& jar : found.jars) {
+        std::ostringstream bytes;
+        bytes << std::ifstream(jar, std::ios::binary).rdbuf();
+        lines += fmt::format("{}  {}\n", sha256_in_hex(bytes.view()), jar.filename().string());
+    }
+    return sum = sha256_in_hex(lines);
+}
+
+}  // namespace
+
+sim::Result<KafkaChoice, std::string> parse_kafka_choice(std::string_view text,
+                                                         bool is_for_clients) {
+    KafkaChoice choice{.is_for_clients = is_for_clients};
+    const std::string prefix = to_string(choice);
+    if (!text.starts_with(prefix) || text == prefix) {
+        return sim::Failure(fmt::format(
+            "expected {0}VERSION, such as {0}4.4.0, or {0}FOLDER, but got `{1}`", prefix, text));
+    }
+    const std::string rest(text.substr(prefix.size()));
+    if (is_version_of_kafka(rest)) choice.version = rest;
+    if (choice.version.empty()) choice.folder = rest;
+    return choice;
+}
+
+std::string to_string(const KafkaChoice& choice) {
+    return (choice.is_for_clients ? "java:" : "kafka:") + choice.version + choice.folder.string();
+}
+
+KafkaChoice default_kafka_for(const model::ClusterConfig& cluster) {
+    return {.version = default_release_for(cluster)};
+}
+
+int Distribution::java_release() const {
+    return std::atoi(java_version.c_str());
+}
+
+bool Distribution::is_at_least(int major, int minor) const {
+    return is_release_at_least(version, major, minor);
+}
+
+bool is_wrong_choice(const KafkaChoice& choice, const model::ClusterConfig& cluster) {
+    Distribution release;
+    release.version = choice.version;
+    if (choice.version.empty()) {
+        std::error_code ignored;
+        if (!std::filesystem::is_directory(choice.folder, ignored)) return true;
+        release.version = version_of_jars(jars_in(choice.folder)).value_or("");
+    }
+    return !release.version.empty() && !check_release(release, choice, cluster);
+}
+
+sim::Result<Distribution, std::string> find_distribution(const KafkaChoice& choice,
+                                                         const model::ClusterConfig& cluster,
+                                                         const Progress& progress) {
+    Distribution found = TRY(find_java());
+    std::filesystem::path folder = choice.folder;
+    if (folder.empty()) {
+        found.version = choice.version;
+        folder = cache_folder() / ("jars-" + choice.version);
+        TRY(check_versions(found, choice, cluster));
+        TRY(make_once(folder, [&](const std::filesystem::path& part) {
+            if (progress) progress(fmt::format("fetching Kafka {} with Maven", choice.version));
+            return fetch_jars(choice.version, part);
+        }));
+    }
+    found.jars = jars_in(folder);
+    const std::optional<std::string> version = version_of_jars(found.jars);
+    if (!version) {
+        return sim::Failure(fmt::format(
+            "there is no kafka_2.13-VERSION.jar in `{}` or its libs/: expected a release such as "
+            "4.4.0, an unpacked binary distribution of Kafka, or a folder with all its jars. In a "
+            "source tree, `./gradlew releaseTarGz` builds such a distribution",
+            folder.string()));
+    }
+    TRY(check_unique(found.jars));
+    found.version = *version;
+    found.derived = derived_folder_of(found);
+    found.sha256 = sum_of_jars(found);
+    for (const auto& [release, sum] : kSumsOfReleases) {
+        if (release != choice.version || sum == found.sha256) continue;
+        return sim::Failure(
+            fmt::format("the jars in `{}` have the SHA-256 sum {}, but Kafka {} has {}. Delete the "
+                        "folder to fetch them again, or {}",
+                        folder.string(), found.sha256, release, sum, kFolderInstead));
+    }
+    return check_versions(found, choice, cluster).map([&] { return found; });
+}
+
+std::filesystem::path cache_folder() {
+    const char* cache = std::getenv("XDG_CACHE_HOME");
+    if (cache && *cache) return std::filesystem::absolute(cache) / "assize";
+    const char* home = std::getenv("HOME");
+    if (home && *home) return std::filesystem::absolute(home) / ".cache/assize";
+    // The current folder is no alternative, because it may contain somebody else's jars.
+    const passwd* user = getpwuid(getuid());
+    return std::filesystem::path("/") / (user ? user->pw_dir : "") / ".cache/assize";
+}
+
+sim::Result<void, std::string> make_once(const std::filesystem::path& folder,
+                                         const FolderContent& fill) {
+    std::error_code error;
+    const auto failure = [&](std::error_code why) {
+        return sim::Failure(fmt::format("cannot make {}: {}; XDG_CACHE_HOME can name another cache",
+                                        folder.string(), why.message()));
+    };
+    if (std::filesystem::exists(folder, error)) return {};
+    std::filesystem::create_directories(folder.parent_path(), error);
+    if (error) return failure(error);
+    const std::string lock_file = folder.string() + ".lock";
+    const os::OwnedDescriptor lock(open(lock_file.c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0666));
+    if (lock.get() < 0 || flock(lock.get(), LOCK_EX) != 0) {
+        return failure({errno, std::generic_category()});
+    }
+    if (std::filesystem::exists(folder, error)) return {};
+
+    const std::filesystem::path part = folder.string() + ".part";
+    // Remove anything that a killed process has left behind.
+    std::filesystem::remove_all(part, error);
+    std::filesystem::create_directory(part, error);
+    if (error) return failure(error);
+    if (auto filled = fill(part); !filled) {
+        std::filesystem::remove_all(part, error);
+        return filled;
+    }
+    std::filesystem::rename(part, folder, error);
+    if (error) return failure(error);
+    return {};
+}
+
+}  // namespace assize::scenarios::real

@@ -1,0 +1,117 @@
+#pragma once
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "model/facts/trial_values.h"
+#include "model/types.h"
+#include "scenarios/run/faults/triggers/down_counts.h"
+#include "scenarios/run/faults/triggers/response_watch.h"
+#include "scenarios/run/target/fault_targets.h"
+#include "scenarios/run/target/operator.h"
+#include "scenarios/run/target/world.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+/// Objects that faults use.
+struct FaultTools {
+    World& world;
+    DownCounts& down_counts;
+    Operator& by_operator;
+    /// Tells which request a response belongs to. Null if no fault in the plan needs to know that.
+    const ResponseWatch* answers;
+    /// False if the checkers may use only the events that can be observed on real Kafka nodes.
+    bool sees_nodes = true;
+};
+
+using model::FaultForm;
+
+/// The data from which reports describe a fault.
+struct FaultDescription {
+    FaultForm form;
+    std::vector<std::string> arguments;
+
+    /// Returns the description for the event log, such as "crash broker-1".
+    std::string line() const;
+};
+
+template <class... Arguments>
+FaultDescription described(FaultForm form, const Arguments&... arguments) {
+    return {form, {fmt::format("{}", arguments)...}};
+}
+
+/// A fault whose targets have been resolved, and which is ready to start.
+struct Effect {
+    Names targets = {};
+    FaultDescription what;
+    std::function<void()> act = {};
+    /// Ends the fault. This function is not set if the fault has no duration.
+    std::function<void()> revert = {};
+    /// Returns how often the fault has had an effect. This function is not set if the fault always
+    /// has an effect.
+    std::function<std::uint64_t()> hits = {};
+    /// The result of an admin request, which `ask` or `ask_back` sends. A request takes time, so a
+    /// fault that sends one sets `ask` instead of `act`.
+    struct Answer {
+        std::string error;  // Empty on success.
+        std::string message;
+    };
+    std::function<Answer(sim::Fiber&, model::client::Admin&)> ask = {};
+    /// Sends the admin request that undoes the fault. If this function is not set, the fault ends
+    /// as soon as `ask` has received its response.
+    std::function<Answer(sim::Fiber&, model::client::Admin&)> ask_back = {};
+    /// The groups of hosts that the fault separates, for example in a network partition. The list
+    /// is empty if the fault does not separate hosts.
+    std::vector<Names> sides = {};
+    /// Registers a callback that ends the fault early. The callback is called, outside of all
+    /// fibers, once the fault can have no further effect, for example after the last message that
+    /// it affects. This function is not set for a fault that cannot end early in this way.
+    std::function<void(std::function<void()>)> when_used_up = {};
+    /// For an action with several steps, says which steps are missing. The text is empty if none
+    /// is.
+    std::function<std::string()> left_undone = {};
+    Names keys = {};  // The Kafka settings that the fault changes.
+};
+
+/// Returns a function that calls `apply` with each of the names. The result is suitable for
+/// Effect::act or Effect::revert.
+template <class Apply>
+std::function<void()> for_each_of(const Names& names, Apply apply) {
+    return [names, apply] { std::ranges::for_each(names, apply); };
+}
+
+template <class T>
+Effect::Answer answer_of(const model::client::AdminResult<T>& result) {
+    if (result) return {};
+    return {std::string(to_string(result.error().code)), result.error().message};
+}
+
+/// The effect of a fault, or an error message if the fault currently has no target.
+using EffectResult = sim::Result<Effect, std::string>;
+
+// Each overload is defined in the file for its family of faults, such as network_faults.cpp.
+EffectResult effect_in_family(const fault::ProcessFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::NetworkFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::MessageFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::DiskFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::ClockFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::DelayFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::OperatorFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::GroupFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::SecurityFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::DeploymentFault& action, const FaultTools& tools);
+EffectResult effect_in_family(const fault::KafkaFault& action, const FaultTools& tools);
+
+EffectResult effect_of(const FaultAction& action, const FaultTools& tools);
+
+/// Returns the effect of a migration, which is a series of rolling restarts.
+Effect effect_of_migration(const fault::Migrate& plan, const FaultTools& tools);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,200 @@
+// Faults that are administrative actions, such as changing a topic's settings. The simulated
+// administrator (the operator) sends their requests.
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "model/znodes/data.h"
+#include "model/znodes/paths.h"
+#include "model/zookeeper/client.h"
+#include "scenarios/plan/topology.h"
+#include "scenarios/run/faults/effect.h"
+#include "scenarios/run/target/external_clients.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+using model::client::Admin;
+using model::client::ConfigResource;
+
+constexpr sim::Duration kWaitForZooKeeper = sim::Duration::seconds(30);
+
+sim::Result<model::TopicPartition, std::string> partition_named(const std::string& name) {
+    const auto partition = format::parse_partition(name);
+    if (!partition) return sim::Failure(fmt::format("'{}' is not a partition", name));
+    return *partition;
+}
+
+/// The keys and values of a topic's configuration. An unset value restores the default.
+using Wishes = std::map<std::string, std::optional<std::string>>;
+
+/// Returns the values that the keys had when the topic was created.
+Wishes as_made(const World& world, const fault::AlterTopic& alter) {
+    const std::vector<TopicPlan>& planned = world.plan().topics;
+    const TopicPlan* topic = sim::find_by(planned, alter.topic, &TopicPlan::name);
+    if (!topic && world.external_clients()) {
+        topic = world.external_clients()->topic_as_created(alter.topic);
+    }
+    Wishes wishes;
+    for (const auto& [key, value] : alter.config) {
+        std::optional<std::string>& wish = wishes[key];
+        if (!topic) continue;
+        if (const auto* made = sim::lookup(topic->config, key)) wish = *made;
+    }
+    return wishes;
+}
+
+auto altering(ConfigResource resource, std::string name, Wishes wishes) {
+    return [resource, name = std::move(name), wishes = std::move(wishes)](sim::Fiber& fiber,
+                                                                          Admin& admin) {
+        Effect::Answer answer;
+        for (const auto& [key, value] : wishes) {
+            answer = answer_of(admin.alter_config(fiber, resource, name, key, value));
+            if (!answer.error.empty()) break;
+        }
+        return answer;
+    };
+}
+
+EffectResult make_effect(const fault::Reassign& reassign, const FaultTools& tools) {
+    const auto partition = TRY(partition_named(reassign.partition));
+    std::vector<model::BrokerId> replicas;
+    for (const std::int32_t id : reassign.replicas) replicas.push_back(model::BrokerId(id));
+    return Effect{
+        .what = described(FaultForm::kReassign, reassign.partition,
+                          fmt::to_string(fmt::join(reassign.replicas, " "))),
+        .ask = [&by = tools.by_operator, partition, replicas](sim::Fiber& fiber, Admin& admin) {
+            const auto alone = by.moves().lock(fiber);
+            return answer_of(admin.reassign_anew(fiber, partition, replicas));
+        }};
+}
+
+EffectResult make_effect(const fault::ElectLeader& elect, const FaultTools&) {
+    const auto partition = TRY(partition_named(elect.partition));
+    const auto kind =
+        elect.unclean ? model::client::Election::kUnclean : model::client::Election::kPreferred;
+    return Effect{.what = described(
+                      elect.unclean ? FaultForm::kUncleanElection : FaultForm::kPreferredElection,
+                      elect.partition),
+                  .ask = [partition, kind](sim::Fiber& fiber, Admin& admin) {
+                      return answer_of(admin.elect_leader(fiber, partition, kind));
+                  }};
+}
+
+EffectResult make_effect(const fault::CreateTopic& create, const FaultTools&) {
+    const TopicPlan& topic = create.topic;
+    return Effect{.what = described(FaultForm::kCreateTopic, topic.name, topic.partitions),
+                  .ask = [topic = new_topic(topic)](sim::Fiber& fiber, Admin& admin) {
+                      return answer_of(admin.create_topic(fiber, topic));
+                  }};
+}
+
+EffectResult make_effect(const fault::DeleteTopic& del, const FaultTools&) {
+    return Effect{.what = described(FaultForm::kDeleteTopic, del.topic),
+                  .ask = [topic = del.topic](sim::Fiber& fiber, Admin& admin) {
+                      return answer_of(admin.delete_topic(fiber, topic));
+                  }};
+}
+
+/// Rewrites the znode of a topic, as an old tool that does not know topic ids would do.
+/// Source: Kafka 2.7, AdminZkClient.addPartitions.
+/// Departs: Each new partition gets the replicas of the previous partition, rotated by one.
+Effect::Answer add_partitions_in_znode(sim::Fiber& fiber, model::zookeeper::Client& client,
+                                       const fault::AddPartitions& add) {
+    using model::zookeeper::Request;
+    const std::string path = model::znodes::topic_path(add.topic);
+    client.wait_until_connected(fiber, fiber.after(kWaitForZooKeeper));
+    const auto read = client.call(fiber, Request::get_data(path));
+    if (!read.ok()) return {std::string(to_string(read.error)), path};
+    auto topic = model::znodes::decode_topic(read.data);
+    if (!topic || topic->partitions.empty() || std::ssize(topic->partitions) >= add.count) {
+        return {"INVALID_PARTITIONS", "the number of partitions can only be increased"};
+    }
+    topic->id.reset();
+    while (std::ssize(topic->partitions) < add.count) {
+        model::znodes::BrokerIds replicas = topic->partitions.back().target();
+        std::rotate(replicas.begin(), replicas.begin() + 1, replicas.end());
+        topic->partitions.push_back({.replicas = std::move(replicas)});
+    }
+    const auto written = client.call(fiber, Request::set_data(path, encode_topic(*topic)));
+    if (!written.ok()) return {std::string(to_string(written.error)), path};
+    return {};
+}
+
+EffectResult make_effect(const fault::AddPartitions& add, const FaultTools& tools) {
+    return Effect{.what = described(FaultForm::kAddPartitions, add.topic, add.count,
+                                    add.zookeeper ? " in its znode" : ""),
+                  .ask = [add, &cluster = tools.world.cluster()](sim::Fiber& fiber, Admin& admin) {
+                      if (!add.zookeeper) {
+                          return answer_of(admin.create_partitions(fiber, add.topic, add.count));
+                      }
+                      model::zookeeper::Client client(fiber,
+                                                      {.servers = cluster.zookeeper_addresses()});
+                      Effect::Answer answer = add_partitions_in_znode(fiber, client, add);
+                      client.close(fiber);
+                      return answer;
+                  }};
+}
+
+EffectResult make_effect(const fault::AlterTopic& alter, const FaultTools& tools) {
+    FaultDescription what = described(FaultForm::kAlter, alter.topic, "");
+    for (const auto& [key, value] : alter.config)
+        what.arguments.back() += fmt::format(" {}={}", key, value);
+    Wishes set(alter.config.begin(), alter.config.end());
+    const auto undo = altering(ConfigResource::kTopic, alter.topic, as_made(tools.world, alter));
+    const auto ask_back = [undo, topic = alter.topic, &world = tools.world](sim::Fiber& fiber,
+                                                                            Admin& admin) {
+        // Do not restore the settings if a real client has deleted the topic. The admin client
+        // would keep retrying the request. If the real client then created a topic with the same
+        // name, the request would wrongly change that new topic.
+        const auto* image = world.cluster().image();
+        const bool is_gone = world.external_clients() && image && !image->topics.find(topic);
+        return is_gone ? Effect::Answer{} : undo(fiber, admin);
+    };
+    return Effect{.what = std::move(what),
+                  .ask = altering(ConfigResource::kTopic, alter.topic, std::move(set)),
+                  .ask_back = ask_back,
+                  .keys = sim::keys_of(alter.config)};
+}
+
+EffectResult make_effect(const fault::AlterBrokers& alter, const FaultTools&) {
+    const std::string name = alter.broker ? std::to_string(*alter.broker) : "";
+    FaultDescription what =
+        described(FaultForm::kAlter, alter.broker ? "broker " + name : "all brokers", "");
+    Wishes unset;
+    for (const auto& [key, value] : alter.config) {
+        what.arguments.back() += fmt::format(" {}={}", key, value);
+        unset.emplace(key, std::nullopt);
+    }
+    Wishes set(alter.config.begin(), alter.config.end());
+    return Effect{.what = std::move(what),
+                  .ask = altering(ConfigResource::kBroker, name, std::move(set)),
+                  .ask_back = altering(ConfigResource::kBroker, name, std::move(unset)),
+                  .keys = sim::keys_of(alter.config)};
+}
+
+EffectResult make_effect(const fault::DeleteRecords& del, const FaultTools&) {
+    const auto partition = TRY(partition_named(del.partition));
+    std::optional<model::Offset> before;
+    if (del.before >= 0) before = model::Offset(del.before);
+    return Effect{.what = before ? described(FaultForm::kDeleteRecords, del.partition, del.before)
+                                 : described(FaultForm::kDeleteAllRecords, del.partition),
+                  .ask = [partition, before](sim::Fiber& fiber, Admin& admin) {
+                      return answer_of(admin.delete_records(fiber, partition, before));
+                  }};
+}
+
+}  // namespace
+
+EffectResult effect_in_family(const fault::OperatorFault& action, const FaultTools& tools) {
+    return std::visit([&](const auto& one) { return make_effect(one, tools); }, action);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,258 @@
+#include "scenarios/run/workloads/workloads.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <iterator>
+#include <utility>
+
+#include "scenarios/run/target/external_clients.h"
+#include "scenarios/run/workloads/producer/producer_workload.h"
+#include "scenarios/run/workloads/producer/transactional_workload.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+std::vector<model::TopicPartition> partitions_of(const World& world, const ConsumerPlan& plan) {
+    std::vector<model::TopicPartition> some;
+    for (const std::string& topic : plan.topics) {
+        std::ranges::move(world.partitions_ever(topic), std::back_inserter(some));
+    }
+    return some;
+}
+
+/// Creates a topic. A large topic takes several requests, because Kafka rejects a request for
+/// 10,000 partitions.
+///
+/// The admin client retries a slow request, although the first attempt may have succeeded. The
+/// errors TOPIC_ALREADY_EXISTS and INVALID_PARTITIONS therefore count as success.
+model::client::AdminResult<void> create_in_steps(sim::Fiber& fiber, model::client::Admin& admin,
+                                                 const TopicPlan& plan) {
+    using model::wire::ErrorCode;
+    constexpr std::int32_t kAtOnce = 5'000;
+    TopicPlan part = plan;
+    if (plan.assignment.empty()) part.partitions = std::min(plan.partitions, kAtOnce);
+    const auto made = admin.create_topic(fiber, new_topic(part));
+    if (!made && made.error().code != ErrorCode::kTopicAlreadyExists)
+        return sim::Failure(made.error());
+    while (part.partitions < plan.partitions) {
+        part.partitions = std::min(plan.partitions, part.partitions + kAtOnce);
+        const auto added = admin.create_partitions(fiber, plan.name, part.partitions);
+        if (!added && added.error().code != ErrorCode::kInvalidPartitions) return added;
+    }
+    return {};
+}
+
+}  // namespace
+
+// --- Workloads
+
+template <class Config>
+sim::Result<ClientRecipe<Config>, std::string> Workloads::recipe_of(
+    const std::string& client, const auto& plan, model::config::Settings settings) const {
+    const model::ClusterConfig& cluster = world_.plan().cluster;
+    auto config = world_.logins().config_of<Config>(plan.user, settings);
+    if (!config) return sim::Failure(fmt::format("{}: {}", client, config.error().message));
+    config->release = world_.cluster().release();
+    if constexpr (requires { config->interceptor; })
+        config->interceptor = world_.external_clients();
+    if constexpr (requires { config->bug; }) config->bug = cluster.bug;
+    return ClientRecipe<Config>{clients_, world_.bootstrap(plan.host), std::move(settings), *config,
+                                cluster.bug};
+}
+
+sim::Result<std::unique_ptr<Workloads>, std::string> Workloads::start(World& world,
+                                                                      ClientLibrary& clients) {
+    std::unique_ptr<Workloads> workload(new Workloads(world, clients));
+    if (!world.runs_own_clients()) return workload;
+    for (const ConsumerPlan& plan : world.plan().consumers) {
+        TRY(workload->add_consumer(plan));
+    }
+    for (const ProducerPlan& plan : world.plan().producers) {
+        TRY(workload->add_producer(plan));
+    }
+    for (const PipelinePlan& plan : world.plan().pipelines) {
+        TRY(workload->add_pipeline(plan));
+    }
+    sim::Simulation& simulation = world.simulation();
+    const sim::Instant faults_begin = simulation.now() + world.plan().phases.warm_up;
+    for (Step& step : std::exchange(workload->steps_, {})) {
+        if (step.time) {
+            simulation.at(faults_begin + *step.time, std::move(step.act));
+        } else {
+            step.act();
+        }
+    }
+    return workload;
+}
+
+Workloads::Status Workloads::add_consumer(const ConsumerPlan& plan) {
+    const auto recipe =
+        TRY(recipe_of<model::config::ConsumerConfig>(plan.name, plan, settings_of(plan)));
+    if (!plan.membership) {
+        consumers_.push_back(
+            std::make_unique<ConsumerWorkload>(partitions_of(world_, plan), recipe));
+        add_client(plan.name, plan.host, *consumers_.back(), std::nullopt);
+        return {};
+    }
+    const auto producer = TRY(recipe_of<model::config::ProducerConfig>(plan.name, plan, {}));
+    members_.push_back(std::make_unique<MemberWorkload>(
+        plan, recipe, ErrorHandler(plan, world_.poison_records(), producer)));
+    add_client(plan.name, plan.host, *members_.back(), plan.membership->joins);
+    add_leave(*members_.back(), plan.membership->leaves);
+    Group& group = groups_[plan.membership->group];
+    group.members.push_back(members_.back().get());
+    group.metadata_max_age = std::max(group.metadata_max_age, recipe.config.metadata_max_age);
+    std::ranges::move(subscribed_topics(world_.plan(), plan), std::back_inserter(group.topics));
+    return {};
+}
+
+Workloads::Status Workloads::add_producer(const ProducerPlan& plan) {
+    const auto recipe =
+        TRY(recipe_of<model::config::ProducerConfig>(plan.name, plan, settings_of(plan)));
+    const sim::Instant begin = world_.simulation().now();
+    if (plan.transactions) {
+        const ChosenAborts aborts(world_.plan().seed, plan.name, plan.transactions->abort_ratio);
+        producers_.push_back(std::make_unique<TransactionalWorkload>(plan, recipe, begin, aborts));
+    } else {
+        producers_.push_back(std::make_unique<ProducerWorkload>(plan, recipe, begin));
+    }
+    add_client(plan.name, plan.host, *producers_.back(), plan.starts);
+    return {};
+}
+
+Workloads::Status Workloads::add_pipeline(const PipelinePlan& plan) {
+    Group& group = groups_[plan.group];
+    group.is_of_pipeline = true;
+    std::ranges::copy(plan.from, std::back_inserter(group.topics));
+    for (const WorkerPlan& worker : workers_of(plan)) {
+        auto consumer =
+            TRY(recipe_of<model::config::ConsumerConfig>(worker.name, plan, worker.consumer));
+        auto producer =
+            TRY(recipe_of<model::config::ProducerConfig>(worker.name, plan, worker.producer));
+        workers_.push_back(std::make_unique<PipelineWorkload>(
+            plan, PipelineWorkload::Setup{worker.name, consumer, producer, world_.plan().seed}));
+        group.members.push_back(workers_.back().get());
+        group.metadata_max_age = std::max(group.metadata_max_age, consumer.config.metadata_max_age);
+        add_client(worker.name, plan.host, *workers_.back(), worker.joins);
+        add_leave(*workers_.back(), worker.leaves);
+    }
+    return {};
+}
+
+void Workloads::add_client(const std::string& name, const ClientHost& host, Workload& user,
+                           std::optional<sim::Duration> starts) {
+    steps_.push_back({starts, [this, name, host, &user] { world_.add_client(name, host, user); }});
+}
+
+void Workloads::add_leave(RestartingMember& member, std::optional<sim::Duration> leaves) {
+    if (leaves) steps_.push_back({leaves, [&member] { member.leave(); }});
+}
+
+void Workloads::stop_sending() {
+    for (const auto& producer : producers_) producer->stop();
+}
+
+bool Workloads::sends_have_ended() const {
+    return std::ranges::all_of(producers_, [](const auto& each) { return each->is_done(); });
+}
+
+sim::Duration Workloads::longest_send() const {
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& producer : producers_) {
+        longest = std::max(longest, producer->longest_send());
+    }
+    return longest;
+}
+
+bool Workloads::consumers_have_read(const Ends& ends) const {
+    const bool readers = std::ranges::all_of(consumers_, [&](const auto& consumer) {
+        return std::ranges::all_of(consumer->partitions(), [&](const auto& partition) {
+            const auto end = ends.find(partition);
+            return end == ends.end() || consumer->has_read_up_to(partition, end->second);
+        });
+    });
+    return readers && std::ranges::all_of(
+                          groups_, [&](const auto& group) { return has_read(group.second, ends); });
+}
+
+bool Workloads::pipelines_have_read(const Ends& ends) const {
+    return std::ranges::all_of(groups_, [&](const auto& group) {
+        return !group.second.is_of_pipeline || has_read(group.second, ends);
+    });
+}
+
+sim::Duration Workloads::time_to_catch_up() const {
+    constexpr sim::Duration kLongestSearch = sim::Duration::seconds(600);
+    Ends starts;
+    for (const FaultPlan& fault : world_.plan().faults) {
+        const auto topic = topic_changed_by(fault.action);
+        if (!topic) continue;
+        for (const model::TopicPartition& each : world_.partitions()) {
+            if (each.topic == topic) starts.emplace(each, model::Offset(0));
+        }
+    }
+    sim::Duration longest = sim::Duration::zero();
+    for (const auto& [id, group] : groups_) {
+        if (!has_read(group, starts)) longest = std::max(longest, group.metadata_max_age);
+    }
+    return world_.plan().phases.healing.within + std::min(longest, kLongestSearch);
+}
+
+bool Workloads::has_read(const Group& group, const Ends& ends) {
+    if (std::ranges::all_of(group.members, &RestartingMember::has_left)) return true;
+    return std::ranges::all_of(ends, [&](const auto& end) {
+        const auto& [partition, offset] = end;
+        if (!sim::contains(group.topics, partition.topic)) return true;
+        return std::ranges::any_of(group.members, [&](const RestartingMember* member) {
+            return member->has_reached(end.first, end.second);
+        });
+    });
+}
+
+std::int64_t Workloads::acknowledged() const {
+    std::int64_t sum = 0;
+    for (const auto& producer : producers_) sum += producer->acknowledged();
+    for (const auto& worker : workers_) sum += worker->acknowledged();
+    return sum;
+}
+
+std::int64_t Workloads::delivered() const {
+    std::int64_t sum = 0;
+    for (const auto& consumer : consumers_) sum += consumer->delivered();
+    for (const auto& member : members_) sum += member->delivered();
+    for (const auto& worker : workers_) sum += worker->delivered();
+    return sum;
+}
+
+// --- Topics
+
+Topics::Topics(World& world, Operator& by) : world_(world) {
+    for (const TopicPlan& plan : world.plan().topics) {
+        by.begin([this, &plan](sim::Fiber& fiber, model::client::Admin& admin) {
+            auto made = create_in_steps(fiber, admin, plan);
+            // Retry after a failed login, because another broker may have a valid certificate.
+            while (!made &&
+                   made.error().code == model::wire::ErrorCode::kSaslAuthenticationFailed) {
+                fiber.sleep(sim::Duration::milliseconds(100));
+                made = create_in_steps(fiber, admin, plan);
+            }
+            if (!made) {
+                errors_.push_back(fmt::format("topic '{}' cannot be created: {}: {}", plan.name,
+                                              to_string(made.error().code), made.error().message));
+            }
+            made_ += 1;
+        });
+    }
+}
+
+bool Topics::are_topics_ready() const {
+    if (made_ < world_.plan().topics.size()) return false;
+    return std::ranges::all_of(world_.partitions(), [&](const auto& partition) {
+        const auto* state = world_.registration(partition);
+        return state && state->leader && state->isr.size() == state->replicas.size();
+    });
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,263 @@
+#include "scenarios/search/batch/attempt.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <memory>
+#include <utility>
+
+#include "checkers/core/checker_assert.h"
+#include "reports/story/headline.h"
+#include "scenarios/plan/kafka_release.h"
+#include "scenarios/search/batch/differences.h"
+#include "scenarios/search/batch/observers/probes/probes.h"
+#include "scenarios/search/batch/observers/race_recorder.h"
+#include "scenarios/search/batch/observers/witness_shape.h"
+#include "scenarios/search/batch/results/hunt_result.h"
+#include "sim/running_hash.h"
+#include "sim/stable_sort.h"
+
+namespace assize::scenarios {
+namespace {
+
+Failure failure_of(const checkers::PropertyVerdict& verdict, const SignatureOf& signature) {
+    const std::string caveat(verdict.caveat ? verdict.caveat->id : "");
+    return {.property = verdict.name,
+            .signature = verdict.caveat ? verdict.name + "-" + caveat : signature(verdict),
+            .summary = verdict.summary,
+            .expected = verdict.expected,
+            .observed = verdict.observed,
+            .unpromised = verdict.promise == checkers::Promise::kPromised ? "" : verdict.reason,
+            .caveat = caveat,
+            .responsible = verdict.responsible};
+}
+
+/// Returns true if `limits` makes this violation a failure, whether or not `assize run` would fail
+/// because of the violation.
+bool is_sought(const checkers::PropertyVerdict& property, const AttemptLimits& limits) {
+    using enum checkers::CaveatChoice;
+    if (limits.judged == Judged::kAsRun) return false;
+    checkers::CaveatPolicy policy = limits.caveats;
+    if (limits.judged == Judged::kAll) policy.allows_all = false;
+    // Ask the policy whether the violation's known cause (caveat) is allowed. Do not use
+    // property.choice, because it also reflects the caveats that the plan expects, and this
+    // function must ignore the plan's expectations.
+    const auto choice = property.caveat ? policy.choice_for(property.caveat->id) : kNone;
+    if (choice != kNone) return choice == kDenied;
+    return limits.judged == Judged::kAll || (property.status == checkers::Status::kViolated &&
+                                             property.promise == checkers::Promise::kPromised);
+}
+
+/// Converts an objection, which is one reason why a run fails, to a Failure.
+/// Requires: The objection is not about a violated guarantee.
+Failure failure_of(const checkers::Objection& objection) {
+    if (const checkers::LimitVerdict* limit = objection.limit) {
+        const auto name = fmt::format("{}{}", kLimitPrefix, to_string(limit->limit.measure));
+        return {name, name + "-exceeded", reports::in_words(*limit) + "; " + limit->detail};
+    }
+    if (const checkers::ImpactTotal* impact = objection.impact) {
+        const auto name = fmt::format("impact.{}", to_string(impact->impact));
+        return {.property = name,
+                .signature = name + "-strict",
+                .summary = fmt::format(
+                    "{} of {} {}: {}", impact->records, impact->of, impact->what,
+                    objection.property ? objection.property->summary : impact->sentence),
+                .unpromised = "only --strict rejects this"};
+    }
+    const checkers::Expectation& expected = *objection.expectation;
+    const std::string& name = expected.caveat.empty() ? expected.property : expected.caveat;
+    return {name, name + std::string(kNotAsExpected),
+            expected.caveat.empty()
+                ? fmt::format(
+                      "it is {}, but the scenario expects it to be {}",
+                      objection.property ? to_string(objection.property->status) : "not checked",
+                      to_string(expected.expected))
+                : "it caused no violation, but the scenario expects one"};
+}
+
+struct EndingRow {
+    std::string_view name;
+    ExitCode code;
+};
+/// The rows are in the order of Outcome::Ending.
+constexpr auto kEndings = std::to_array<EndingRow>({{"held", ExitCode::kHeld},
+                                                    {"violated", ExitCode::kViolated},
+                                                    {"undecided", ExitCode::kUndecided},
+                                                    {"crashed", ExitCode::kCrashed},
+                                                    {"over limit", ExitCode::kUndecided},
+                                                    {"no verdict", ExitCode::kBadInput},
+                                                    {"idle fault", ExitCode::kBadInput},
+                                                    {"nothing ran", ExitCode::kNothingRan},
+                                                    {"internal error", ExitCode::kInternal}});
+static_assert(static_cast<int>(ExitCode::kInternal) == checkers::kFailedAssertionExitCode);
+
+void set_ending(Outcome& outcome, const RunResult& result) {
+    using enum Outcome::Ending;
+    const auto end = [&](Outcome::Ending ending, std::string why = {}) {
+        outcome.ending = ending;
+        outcome.why = std::move(why);
+    };
+    const ExitCode code = exit_code_of(result);
+    if (result.crash) outcome.failures = {crash_failure(*result.crash)};
+    if (result.crash) return end(kCrashed);
+    if (result.stopped_early && outcome.failures.empty()) {
+        if (result.livelock) outcome.undecided = "it was in a livelock";
+        return end(kOverLimit,
+                   result.livelock.value_or("it took more events or virtual time than a run may"));
+    }
+    if (result.lacks_verdict()) return end(kNoVerdict, result.errors.front().what);
+    if (code == ExitCode::kNothingRan) {
+        outcome.failures.clear();
+        return end(kNothingRan, "no producer has any records to send");
+    }
+    if (!outcome.failures.empty()) return end(kViolated);
+    if (result.interrupted) return end(kOverLimit, "it was interrupted");
+    // The run has no failure, so it is either inconclusive or has passed. This includes a run whose
+    // plan expects a violation that did not occur, unless Judged::kAsRun made that a failure.
+    const std::string why = checkers::why_undecided(result.verdict);
+    outcome.undecided = checkers::undecided_check(result.verdict);
+    end(!outcome.idle_faults.empty() ? kIdleFault : why.empty() ? kHeld : kUndecided, why);
+}
+
+/// Adds an observer to a run. `observer` is valid from the start of the run until its verdict.
+template <class Observer, class... Arguments>
+void observe_with(const Observer*& observer, RunOptions& options, const Arguments&... arguments) {
+    options.observers.push_back([&observer, &arguments...](sim::Trace& trace) {
+        auto made = std::make_unique<Observer>(trace, arguments...);
+        observer = made.get();
+        return made;
+    });
+}
+
+/// Adds the differences between a real run, whose nodes had the release `version`, and the model.
+void compare_with_model(Outcome& outcome, const Plan& plan, const std::string& version,
+                        const Symptoms& real, const RunOptions& of_real) {
+    const auto found = differences_from_model(real, [&](bool is_real, std::uint64_t offset) {
+        Plan other = is_real ? plan : simulated_twin_of(plan, version);
+        other.seed += offset;
+        Symptoms symptoms;
+        const RunResult result = run_for_symptoms(other,
+                                                  {.max_time = of_real.max_time,
+                                                   .over_limit = of_real.over_limit,
+                                                   .sees_nodes = !plan.on},
+                                                  symptoms);
+        const bool is_complete = !result.lacks_verdict() && !result.stopped_early && !result.crash;
+        return is_complete ? std::optional(symptoms) : std::nullopt;
+    });
+    if (found) outcome.failures.insert(outcome.failures.end(), found->begin(), found->end());
+    if (!outcome.failures.empty()) {
+        outcome.ending = Outcome::Ending::kViolated;
+    } else if (!found) {
+        outcome.ending = Outcome::Ending::kUndecided;
+        outcome.why = "not compared: a further run of the plan has no verdict";
+    }
+}
+
+/// Replaces numbers with '#' and drops the text after "; ". For example, "process 3 failed at
+/// x.cpp:41; event #12" becomes "process # failed at x.cpp:#".
+std::string without_numbers(std::string_view line) {
+    std::string kept;
+    for (const char c : line.substr(0, line.find("; "))) {
+        const bool is_digit = c >= '0' && c <= '9';
+        if (!is_digit) kept += c;
+        if (is_digit && !kept.ends_with('#')) kept += '#';
+    }
+    return kept;
+}
+
+}  // namespace
+
+std::vector<Failure> failures_of(const checkers::Verdict& verdict, const AttemptLimits& limits,
+                                 const SignatureOf& signature) {
+    const std::vector<checkers::Objection> objections = checkers::objections_to(verdict);
+    std::vector<Failure> failures;
+    const checkers::PropertyVerdict* leading = verdict.leading();
+    for (const checkers::PropertyVerdict& each : verdict.properties) {
+        const bool fails =
+            std::ranges::count(objections, &each, &checkers::Objection::property) > 0;
+        if (!each.has_violation() || !(fails || is_sought(each, limits))) continue;
+        const auto at = &each == leading ? failures.begin() : failures.end();
+        failures.insert(at, failure_of(each, signature));
+    }
+    sim::stable_partition(failures, [](const Failure& each) { return each.caveat.empty(); });
+    for (const checkers::Objection& each : objections) {
+        if (each.property && each.property->has_violation()) continue;
+        if (!each.expectation || limits.judged == Judged::kAsRun)
+            failures.push_back(failure_of(each));
+    }
+    return failures;
+}
+
+Outcome attempt(const Plan& plan, const AttemptLimits& limits, RunOptions options) {
+    Outcome outcome;
+    const WitnessShapes* shapes = nullptr;
+    const ProbeRecorder* probes = nullptr;
+    const RaceRecorder* recorder = nullptr;
+    options.over_limit = [&](std::uint64_t events) { return events > limits.max_events; };
+    options.max_time = limits.max_time;
+    options.caveats = limits.caveats;
+    options.strict = limits.strict;
+    if (limits.judged == Judged::kAll) options.caveats.allows_all = false;
+    observe_with(shapes, options);
+    observe_with(probes, options);
+    observe_with(recorder, options, plan.faults);
+    options.on_verdict = [&](const checkers::Verdict& verdict) {
+        outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+            return shapes->signature(each.name, each.witness);
+        });
+        for (const checkers::PropertyVerdict& each : verdict.properties) {
+            if (each.status != checkers::Status::kUndecided) continue;
+            outcome.doubts.push_back(
+                {.property = each.name, .signature = {}, .summary = each.summary});
+        }
+        outcome.probes = probes->reached();
+        for (const std::string& race : recorder->reached()) outcome.probes.push_back(race);
+        for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
+        outcome.has_unscoped_caveat = verdict.has_unscoped_caveat;
+    };
+    Symptoms symptoms;
+    const RunResult result =
+        limits.compares ? run_for_symptoms(plan, options, symptoms) : run(plan, options);
+    outcome.trace_hash = result.trace_hash;
+    outcome.stats = result.stats;
+    outcome.run_impact = result.verdict.run_impact;
+    outcome.advice = result.verdict.advice;
+    for (const RunError& error : result.errors) {
+        if (error.kind == RunError::Kind::kIdleFault) outcome.idle_faults.push_back(error.fault);
+    }
+    set_ending(outcome, result);
+    if (limits.compares && result.target && outcome.has_verdict() && !result.stopped_early)
+        compare_with_model(outcome, plan, result.target->version, symptoms, options);
+    return outcome;
+}
+
+std::string_view to_string(Outcome::Ending ending) {
+    return kEndings.at(static_cast<std::size_t>(ending)).name;
+}
+
+ExitCode exit_code_of(Outcome::Ending ending) {
+    return kEndings.at(static_cast<std::size_t>(ending)).code;
+}
+
+Failure crash_failure(std::string_view message) {
+    const std::size_t end = message.find('\n');
+    const std::string_view first = message.substr(0, end);
+    const std::string_view rest =
+        end == std::string_view::npos ? std::string_view() : message.substr(end + 1);
+    sim::RunningHash hash;
+    hash.add(std::string_view(without_numbers(first)));
+    return {.property = kCrashProperty,
+            .signature = fmt::format("crash-{:08x}", static_cast<std::uint32_t>(hash.value())),
+            .summary = std::string(first),
+            .observed = std::string(rest)};
+}
+
+Failure internal_failure(std::string_view message) {
+    Failure failure = crash_failure(message);
+    failure.signature.replace(0, failure.property.size(), kInternalErrorProperty);
+    failure.property = kInternalErrorProperty;
+    return failure;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,52 @@
+#include "scenarios/search/batch/workers/outcome_record.h"
+
+#include <nlohmann/json.hpp>
+
+#include "reports/json/verdict_json.h"
+#include "scenarios/search/batch/results/failure_json.h"
+
+namespace assize::scenarios {
+
+static void members(reports::JsonMembers& json, Outcome& outcome) {
+    auto ending = static_cast<std::int64_t>(outcome.ending);
+    json.required("ending", ending);
+    outcome.ending = static_cast<Outcome::Ending>(ending);
+    json.required("why", outcome.why);
+    json.required("undecided", outcome.undecided);
+    json.required("trace_hash", outcome.trace_hash);
+    json.required("failures", outcome.failures);
+    json.required("doubts", outcome.doubts);
+    json.required("probes", outcome.probes);
+    json.required("caveats", outcome.caveats);
+    json.required("has_unscoped_caveat", outcome.has_unscoped_caveat);
+    reports::impact_members(json, outcome.run_impact, outcome.advice);
+    json.required("events", outcome.stats.events);
+    json.nanoseconds("virtual_ns", outcome.stats.virtual_time);
+    json.required("wall_ns", outcome.stats.wall_ns);
+    json.required("records_acked", outcome.stats.records_acked);
+    json.required("records_delivered", outcome.stats.records_delivered);
+    json.required("faults", outcome.stats.faults);
+    json.required("faults_idle", outcome.stats.faults_idle);
+    json.required("idle_faults", outcome.idle_faults);
+}
+
+std::string to_record(Outcome outcome) {
+    nlohmann::ordered_json json;
+    reports::JsonMembers(json, reports::JsonMembers::Direction::kWrite).transfer(outcome);
+    std::string record;
+    nlohmann::ordered_json::to_cbor(json, record);
+    return record;
+}
+
+std::optional<Outcome> read_record(std::string_view record) {
+    auto json = nlohmann::ordered_json::from_cbor(record, true, false);
+    try {
+        Outcome outcome;
+        reports::JsonMembers(json, reports::JsonMembers::Direction::kRead).transfer(outcome);
+        return outcome;
+    } catch (const reports::BadJsonMember&) {
+        return std::nullopt;
+    }
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,357 @@
+#include "scenarios/search/confirm/confirm_command.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <functional>
+#include <map>
+#include <optional>
+#include <utility>
+#include <vector>
+
+#include "checkers/caveat_list.h"
+#include "reports/words/quoting.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
+#include "scenarios/kafka/refusals.h"
+#include "scenarios/launch/saved_run.h"
+#include "scenarios/launch/scenario_library.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/kafka_release.h"
+#include "scenarios/plan/permissions.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/search/batch/child_pool.h"
+#include "scenarios/search/confirm/confirmation.h"
+#include "scenarios/search/confirm/run_on_kafka.h"
+#include "scenarios/search/hunt/hunt_json.h"
+#include "scenarios/serve/session_replay.h"
+#include "sim/native/os/folder_lock.h"
+#include "sim/native/os/input_file.h"
+#include "sim/native/os/output_file.h"
+#include "sim/native/os/subprocess.h"
+#include "sim/result.h"
+
+namespace assize::scenarios::confirm {
+namespace {
+
+/// One invocation of `assize run` in a child process.
+struct ChildRun {
+    std::filesystem::path folder;        // The value of --out.
+    std::vector<std::string> arguments;  // The plan file and any other options.
+};
+
+/// The time that an interrupted run gets to remove the data of its nodes before it is killed.
+constexpr sim::Duration kTimeToEnd = sim::Duration::milliseconds(1500);
+
+sim::Result<void, std::string> start_child(ChildPool& pool, std::size_t job, const ChildRun& run) {
+    const std::filesystem::path output = run.folder / kOutputFile;
+    TRY(os::write_whole_file(output, ""));
+    std::vector<std::string> command{"/proc/self/exe", "--progress=none", "run", "--out",
+                                     run.folder.string()};
+    command.insert(command.end(), run.arguments.begin(), run.arguments.end());
+    for (const std::string& each : permission_arguments()) command.push_back(each);
+    return pool.start(job, command, {.file = output.string()})
+        .map_error([](const std::string& why) { return "cannot start assize run: " + why; });
+}
+
+/// Starts the runs in order, at most `jobs` at a time. Calls `on_end` with the index and the exit
+/// status of each run. The calls are in the order of `runs`, whichever run ends first. If `on_end`
+/// returns false, or after an interrupt, the remaining runs are terminated.
+/// Fails: a folder cannot be created, or a process cannot be started.
+sim::Result<void, std::string> run_children(
+    const std::vector<ChildRun>& runs, int jobs, const CommonOptions& common,
+    const std::function<bool(std::size_t index, int status)>& on_end) {
+    ChildPool pool(jobs, sim::Duration::zero());
+    std::map<std::size_t, int> statuses;
+    std::size_t next = 0;
+    std::size_t awaited = 0;
+    std::optional<ProgressLine> progress;
+    while (awaited < runs.size() && !InterruptGuard::is_interrupt_requested()) {
+        if (statuses.contains(awaited)) {
+            progress.reset();  // Remove the progress line, because `on_end` prints.
+            if (!on_end(awaited, statuses[awaited])) break;
+            ++awaited;
+            continue;
+        }
+        if (next < runs.size() && pool.has_room()) {
+            TRY(start_child(pool, next, runs[next]));
+            ++next;
+        }
+        if (!progress) progress.emplace(common, "confirming");
+        progress->show([&] {
+            return fmt::format("{} of at most {} runs have ended, {} running", statuses.size(),
+                               runs.size(), pool.running());
+        });
+        if (const auto ended = pool.take()) statuses[ended->job] = *ended->exit_status;
+    }
+    pool.terminate(kTimeToEnd);
+    return {};
+}
+
+std::string attempt_name(std::size_t number) {
+    return fmt::format("attempt-{}", number);
+}
+
+/// Prints a progress message to standard error immediately, because the next attempt can take
+/// minutes.
+void say(const CommonOptions& common, const std::string& text) {
+    if (!common.quiet)
+        fmt::print(stderr, "{}", reports::to_text({reports::Tone::kUnsure, "", text}));
+}
+
+LoadError needs_plan_of_hunt(const std::filesystem::path& folder) {
+    std::error_code ignored;
+    std::vector<std::string> commands;
+    for (const auto& each : std::filesystem::recursive_directory_iterator(folder, ignored)) {
+        if (each.path().extension() == ".toml")
+            commands.push_back("\nassize confirm " + reports::for_shell(each.path().string()));
+    }
+    std::ranges::sort(commands);
+    return {ExitCode::kBadInput,
+            fmt::format("{} is the folder of a hunt; name one of the plans of its corpus{}{}",
+                        folder.string(), commands.empty() ? ", if it has found any" : ":",
+                        fmt::join(commands, ""))};
+}
+
+void say_if_real_run(const std::string& folder, const CommonOptions& common) {
+    std::error_code ignored;
+    if (!std::filesystem::is_directory(std::filesystem::path(folder) / kNodesFolder, ignored))
+        return;
+    const auto run = read_saved_run(folder);
+    say(common,
+        fmt::format(
+            "This is a run on a real Kafka, so only its plan is used. The anomaly to "
+            "confirm is that of the model, which can be another one. On Kafka, {}.",
+            run ? violations_in_words(run->summary.verdict, "it violated") : "it had no verdict"));
+}
+
+/// Returns the plan that shows a caveat on a real Kafka. This is the caveat's scenario, unless that
+/// scenario does not suit real nodes. A plan of the same name then exists among the reproductions.
+std::string plan_for_caveat(std::string_view id, const CommonOptions& common) {
+    const std::string scenario(checkers::find_caveat(id)->scenario);
+    const char* folder = is_installed() ? "../reproductions" : "../../docs/kafka/reproductions";
+    const auto plan = (library_folder() / folder / (scenario + ".toml")).lexically_normal();
+    std::error_code ignored;
+    if (library_folder().empty() || !std::filesystem::exists(plan, ignored)) return scenario;
+    say(common, fmt::format("The scenario {} does not suit real nodes, so this plan is used: {}",
+                            scenario, plan.string()));
+    return plan.string();
+}
+
+/// If `options` lacks --on or --clients, fills in the choice of the plan. --on always gets a value.
+sim::Result<Adaptation, LoadError> adapt_chosen(PlanChoice choice, supervisor::Clock clock,
+                                                ConfirmOptions& options,
+                                                const CommonOptions& common) {
+    std::error_code ignored;
+    if (std::filesystem::exists(std::filesystem::path(choice.path) / kHuntFile, ignored))
+        return sim::Failure(needs_plan_of_hunt(choice.path));
+    const bool is_name = !std::filesystem::exists(choice.path, ignored) &&
+                         choice.path.find_first_of("./") == std::string::npos;
+    // The argument can name a scenario or a caveat (a known cause of violations). A hyphen
+    // indicates a caveat, because scenario names use underscores instead.
+    const std::string caveat =
+        is_name && choice.path.find('-') != std::string::npos ? choice.path : "";
+    if (!caveat.empty()) {
+        if (const auto error = check_caveat_id(caveat)) return sim::Failure(bad_input(*error));
+        choice.path = plan_for_caveat(caveat, common);
+    }
+    TRY(confine_run_folder(choice.path).map_error(bad_input));
+    choice.path = plan_path_of(choice.path);
+    if (has_session(choice.path)) return sim::Failure(needs_standalone_plan(choice.path));
+    const auto plan = TRY(load_plan(choice));
+    if (options.on.empty())
+        options.on = plan.on.value_or(to_string(real::default_kafka_for(plan.cluster)));
+    if (const std::string part = part_that_needs_kafka(plan); !part.empty()) {
+        return sim::Failure(bad_input(fmt::format(
+            "{} needs real Kafka, so there is no simulated run to confirm. Run: assize run {} "
+            "--on {}",
+            part, reports::for_shell(choice.path),
+            reports::for_shell(options.on) + given_permission_options())));
+    }
+    if (options.clients.empty()) options.clients = plan.clients.value_or("");
+    return adapt(plan, choice.path, clock, caveat).map_error([](const Obstacle& why) {
+        const bool is_refused = why.kind == Obstacle::Kind::kRefused;
+        return LoadError{is_refused ? ExitCode::kBadInput : ExitCode::kNothingRan,
+                         to_string(why.reasons)};
+    });
+}
+
+/// Finds the nodes and the clients that `options` names. By default, the clients are the Java
+/// clients of the nodes' release, or the model's clients if the Java clients cannot run the plan.
+sim::Result<void, LoadError> find_real_parts(Confirmation& all, const ConfirmOptions& options,
+                                             const CommonOptions& common) {
+    all.on = options.on;
+    Plan plan = all.adaptation.plan;
+    if (options.clients.empty())
+        plan.clients = "java" + all.on.substr(all.on.find(':'));
+    else if (options.clients != "model")
+        plan.clients = options.clients;
+    const auto refusals = real::refusals_of_real_parts(plan, options.path, all.clock);
+    if (!refusals.empty()) {
+        if (!options.clients.empty()) return sim::Failure(bad_input(to_string(refusals)));
+        plan.clients.reset();
+        all.fallback =
+            fmt::format("The model's clients are used, because {}.", refusals.front().message);
+    }
+    all.kafka = TRY(find_kafka(all.on, plan, common));
+    if (!plan.clients) return {};
+    all.clients = *plan.clients;
+    all.clients_version = TRY(find_kafka(all.clients, plan, common, true)).version;
+    return {};
+}
+
+/// Writes the plans. First removes the files of an earlier confirmation, because they would look
+/// like new results. Other files in the folder are kept.
+sim::Result<void, std::string> write_plans(const Confirmation& all) {
+    std::error_code error;
+    const auto remove = [&](std::string_view name) {
+        if (!error) std::filesystem::remove_all(all.folder / name, error);
+    };
+    for (const char* name : kReportFiles) remove(name);
+    for (const char* name : {"model", kControlName, kControlPlanFile}) remove(name);
+    for (std::size_t number = 1; number <= kAttemptsMost; ++number) remove(attempt_name(number));
+    if (error) {
+        return sim::Failure(
+            fmt::format("cannot replace {}: {}", all.folder.string(), error.message()));
+    }
+    TRY(os::write_whole_file(all.folder / kPlanFile, to_toml(all.adaptation.plan)));
+    if (!all.adaptation.control) return {};
+    return os::write_whole_file(all.folder / kControlPlanFile,
+                                to_toml(all.adaptation.control->plan));
+}
+
+sim::Result<void, std::string> run_on_model(Confirmation& all, const CommonOptions& common) {
+    const ChildRun child{all.folder / "model", {all.folder / kPlanFile}};
+    TRY(run_children({child}, 1, common, [](std::size_t, int) { return true; }));
+    auto run = read_saved_run(latest_run_in(child.folder).string());
+    if (!run) return sim::Failure(os::read_whole_file(child.folder / kOutputFile).value_or(""));
+    all.model = std::move(*run);
+    return {};
+}
+
+ChildRun child_on_kafka(const Confirmation& all, const std::string& name, std::string_view file,
+                        std::uint64_t seed) {
+    ChildRun child{
+        all.folder / name,
+        {all.folder / file, "--seed", seed_text(seed), "--on", all.on, "--clients", all.clients}};
+    if (all.clock == supervisor::Clock::kReal) child.arguments.emplace_back("--real-time");
+    return child;
+}
+
+/// Tries one seed after the other, until an attempt shows the anomaly.
+sim::Result<void, std::string> run_attempts(Confirmation& all, const ConfirmOptions& options,
+                                            const CommonOptions& common) {
+    const std::uint64_t first_seed = all.adaptation.plan.seed;
+    std::vector<ChildRun> runs;
+    for (std::size_t i = 0; std::cmp_less(i, options.attempts); ++i)
+        runs.push_back(child_on_kafka(all, attempt_name(i + 1), kPlanFile, first_seed + i));
+    bool has_shown_output = false;
+    const auto done = run_children(runs, options.jobs, common, [&](std::size_t i, int status) {
+        KafkaRun attempt = judge_kafka_run(runs[i].folder, first_seed + i, status,
+                                           all.adaptation.anomaly, &all.model);
+        say(common, fmt::format("{}: {}", attempt.name, result_in_words(attempt)));
+        if (!attempt.run && !std::exchange(has_shown_output, true))
+            fmt::print(stderr, "{}",
+                       os::read_whole_file(runs[i].folder / kOutputFile).value_or(""));
+        all.add_attempt(std::move(attempt));
+        return !all.shown();
+    });
+    // With -j, later attempts have been started, but they are not part of the result.
+    std::error_code ignored;
+    for (std::size_t i = all.attempts.size(); i < runs.size(); ++i)
+        std::filesystem::remove_all(runs[i].folder, ignored);
+    return done;
+}
+
+sim::Result<void, std::string> run_control(Confirmation& all, const CommonOptions& common) {
+    if (!all.shown() || !all.adaptation.control) return {};
+    const std::uint64_t seed = all.shown()->seed;
+    const ChildRun child = child_on_kafka(all, kControlName, kControlPlanFile, seed);
+    return run_children({child}, 1, common, [&](std::size_t, int status) {
+        all.control = judge_kafka_run(child.folder, seed, status, all.adaptation.anomaly, nullptr);
+        say(common, fmt::format("{}: {}", kControlName, result_in_words(*all.control)));
+        return true;
+    });
+}
+
+void say_adaptation(const Confirmation& all, const CommonOptions& common) {
+    const Adaptation& adaptation = all.adaptation;
+    say(common,
+        fmt::format(
+            "Looking for this anomaly on Kafka {}: {}. The model shows it with {} of {} seeds.",
+            all.kafka.version, to_words(adaptation.anomaly), adaptation.shown, kRehearsals));
+    if (!all.fallback.empty()) say(common, all.fallback);
+    for (const std::string& change : adaptation.changes)
+        say(common, fmt::format("The plan was changed for real processes: {}.", change));
+    if (adaptation.shown * 2 < kRehearsals) {
+        say(common,
+            "Warning: the anomaly depends on exact timing, so the attempts will probably miss it, "
+            "and a miss says little about the model. If this plan was shrunk, confirm the original "
+            "run instead.");
+    }
+}
+
+ExitCode say_result(const Confirmation& all, bool is_saved, const CommonOptions& common) {
+    reports::Document document = confirm_document(all, reports::Document::Level::kDetail);
+    if (is_saved) document.code("Report", all.folder / "confirm.html");
+    if (!common.quiet) fmt::print(stderr, "\n");
+    print_document(document, common);
+    if (common.json) fmt::print("{}", all.json());
+    if (InterruptGuard::is_interrupt_requested())
+        return print_error(ExitCode::kInterrupted, "interrupted: partial results were written");
+    if (all.shown()) return ExitCode::kHeld;
+    return all.result() == "undecided" ? ExitCode::kUndecided : ExitCode::kViolated;
+}
+
+}  // namespace
+
+ExitCode run_confirm(const ConfirmOptions& options, const CommonOptions& common) {
+    const auto choice = choice_of(options);
+    if (!choice) return print_error(ExitCode::kUsage, choice.error());
+    say_if_real_run(choice->path, common);
+    const supervisor::Clock clock = choose_clock(options.real_time);
+    ConfirmOptions chosen = options;
+    auto adaptation = adapt_chosen(*choice, clock, chosen, common);
+    if (!adaptation) return print_error(adaptation.error());
+    const Plan& plan = adaptation->plan;
+    Confirmation all{.clock = clock,
+                     .folder = std::filesystem::path(options.out) /
+                               ("confirm-" + run_name(plan.scenario, plan.seed)),
+                     .adaptation = *adaptation};
+    if (const auto found = find_real_parts(all, chosen, common); !found)
+        return print_error(found.error());
+    all.command =
+        fmt::format("assize confirm {}{}{} --on {}{} --runs {}{}", reports::for_shell(options.path),
+                    options.seed.empty() ? "" : " --seed " + options.seed,
+                    set_options(*choice) + given_permission_options(), reports::for_shell(all.on),
+                    options.clients.empty() ? "" : " --clients " + reports::for_shell(all.clients),
+                    options.attempts, options.real_time ? " --real-time" : "");
+    const auto lock = os::lock_folder(all.folder);
+    if (!lock) return print_error(ExitCode::kCannotWrite, lock.error());
+    say_adaptation(all, common);
+
+    const InterruptGuard interrupt_guard;
+    auto done = write_plans(all).and_then([&] { return run_on_model(all, common); });
+    if (!done && InterruptGuard::is_interrupt_requested())
+        return print_error(ExitCode::kInterrupted, "interrupted");
+    if (done) done = run_attempts(all, options, common);
+    if (done) done = run_control(all, common);
+    if (!done) return print_error_lines(ExitCode::kCannotWrite, done.error());
+    if (all.shown() && all.adaptation.shown > 0) {
+        say(common, "Asking the model which faults and settings are required.");
+        all.conditions =
+            conditions_of(plan, all.adaptation.anomaly, InterruptGuard::is_interrupt_requested);
+    }
+    done = write_report(all);
+    const ExitCode code = say_result(all, done.has_value(), common);
+    return done ? code : print_error_lines(ExitCode::kCannotWrite, done.error());
+}
+
+}  // namespace assize::scenarios::confirm

@@ -1,0 +1,71 @@
+#include "scenarios/search/confirm/run_on_kafka.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <utility>
+#include <vector>
+
+#include "scenarios/kafka/refusals.h"
+#include "sim/native/supervisor/sandbox.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+void say_step(const CommonOptions& common, const std::string& sentence) {
+    if (!common.quiet && common.progress != "none") fmt::print(stderr, "assize: {}\n", sentence);
+}
+
+}  // namespace
+
+sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Plan& plan,
+                                                      const CommonOptions& common,
+                                                      bool is_for_clients) {
+    auto choice = TRY(real::parse_kafka_choice(on, is_for_clients).map_error(bad_usage));
+    auto found = real::find_distribution(choice, plan.cluster,
+                                         [&](const std::string& step) { say_step(common, step); });
+    if (!found) {
+        const ExitCode code =
+            real::is_wrong_choice(choice, plan.cluster) ? ExitCode::kUsage : ExitCode::kUnavailable;
+        return sim::Failure(LoadError{code, found.error()});
+    }
+    const std::string refusal = real::refusal_of_releases(
+        plan, is_for_clients ? "" : found->version, is_for_clients ? found->version : "");
+    if (!refusal.empty()) return sim::Failure(bad_input(refusal));
+    if (choice.version.empty()) choice.folder = std::filesystem::absolute(choice.folder);
+    on = to_string(choice);
+    return std::move(*found);
+}
+
+supervisor::Clock choose_clock(bool real_time) {
+    if (real_time) return supervisor::Clock::kReal;
+    const auto obstacle = supervisor::find_obstacle();
+    if (!obstacle) return supervisor::Clock::kVirtual;
+    fmt::print(
+        stderr,
+        "assize: Kafka runs in real time, so the seed does not determine the run. Assize {}\n",
+        *obstacle);
+    return supervisor::Clock::kReal;
+}
+
+sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
+                                              const CommonOptions& common) {
+    if (const auto obstacle = plan.clients ? supervisor::find_obstacle() : std::nullopt)
+        return sim::Failure(LoadError{
+            ExitCode::kUnavailable, "the Java clients need virtual time, but Assize " + *obstacle});
+    const supervisor::Clock clock = choose_clock(real_time);
+    real_time = clock == supervisor::Clock::kReal;
+    if (const auto refusals = real::refusals_of_real_parts(plan, path, clock); !refusals.empty())
+        return sim::Failure(bad_input(to_string(refusals)));
+    std::vector<std::string> parts;
+    if (plan.on) parts.push_back("Kafka " + TRY(find_kafka(*plan.on, plan, common)).version);
+    if (plan.clients)
+        parts.push_back("the Java clients " +
+                        TRY(find_kafka(*plan.clients, plan, common, true)).version);
+    say_step(common, fmt::format("starting {} in {} time", fmt::join(parts, " and "),
+                                 real_time ? "real" : "virtual"));
+    return {};
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,30 @@
+#pragma once
+
+// This file implements the option --on, which runs a plan on real Kafka. The reduced program
+// `assize-run` does not link run_on_kafka.cpp (see docs/adr/0020).
+
+#include <string>
+
+#include "scenarios/kafka/nodes/distribution.h"
+#include "scenarios/launch/run_command.h"
+#include "sim/native/supervisor/event_loop.h"
+
+namespace assize::scenarios {
+
+/// Finds Java and the Kafka distribution that `on` names, which is the value of --on or, with
+/// `is_for_clients`, of --clients. If `on` names a folder, makes it absolute. Prints a message
+/// before it downloads anything. Fails: the code is kUsage if `on` is invalid, and kUnavailable if
+/// Java, Maven or the jars are missing.
+sim::Result<real::Distribution, LoadError> find_kafka(std::string& on, const Plan& plan,
+                                                      const CommonOptions& common,
+                                                      bool is_for_clients = false);
+
+/// Returns the clock for runs on real Kafka. If the machine does not allow virtual time, prints the
+/// reason and returns Clock::kReal.
+supervisor::Clock choose_clock(bool real_time);
+
+/// See PrepareRealRun.
+sim::Result<void, LoadError> prepare_real_run(Plan& plan, bool& real_time, const std::string& path,
+                                              const CommonOptions& common);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,42 @@
+#pragma once
+
+#include <string>
+
+#include "scenarios/search/hunt/app/sessions.h"
+#include "scenarios/search/hunt/hunt.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+struct AppHuntOptions {
+    /// The options that all hunts have. Some fields have a special meaning here:
+    /// - `source.plan` must return plans that have `app`. The hunt adds its own faults later.
+    /// - `workers` is the number of concurrent sessions.
+    /// - `shrink` enables shrinking if it is set, but the function is never called.
+    /// - `ranks` is not used.
+    HuntOptions hunt;
+    SessionPool::Options sessions;
+    /// The rest of the command line after "assize serve PLAN", such as " --strict -- python3
+    /// app.py".
+    std::string serve_rest;
+};
+
+/// The reason why the hunt cannot start. The hunt finds such a problem in its first session, which
+/// runs the application without added faults.
+struct NoHunt {
+    std::string why;
+    int exit_status;
+    std::string output = {};  // The last lines of the session's output.
+};
+
+/// Hunts for failures of a real application. First runs one session to learn which requests the
+/// application sends. Then runs the plans of the corpus, and then sessions with faults from a
+/// FaultSearch. A new kind of failure is shrunk immediately, while the search continues. If the
+/// first session fails, the hunt ends. Sessions that still run when the budget ends are stopped and
+/// judged.
+///
+/// outcome_of() defines the kinds of failure. Only one run folder is kept for each kind, and one
+/// for each example in HuntResult::examples.
+sim::Result<HuntResult, NoHunt> hunt_application(const AppHuntOptions& options);
+
+}  // namespace assize::scenarios

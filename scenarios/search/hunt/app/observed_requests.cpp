@@ -1,0 +1,78 @@
+#include "scenarios/search/hunt/app/observed_requests.h"
+
+#include <algorithm>
+#include <fstream>
+
+#include "model/facts/app_process.h"
+#include "model/facts/trial.h"
+#include "model/wire/frame.h"
+#include "model/wire/message.h"
+#include "model/wire/messages/consumer_group_heartbeat.h"
+#include "model/wire/messages/init_producer_id.h"
+#include "model/wire/messages/join_group.h"
+#include "model/wire/messages/produce.h"
+#include "reports/trace/trace_reader.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/serve/gateway/session_inputs.h"
+
+namespace assize::scenarios {
+
+std::set<sim::Duration> stated_timeouts(const std::filesystem::path& run) {
+    namespace wire = model::wire;
+    std::set<sim::Duration> timeouts;
+    const auto add = [&](std::int32_t ms) {
+        if (ms > 0) timeouts.insert(sim::Duration::milliseconds(ms));
+    };
+    std::ifstream file(run / kSessionFile, std::ios::binary);
+    serve::SessionReader session(file);
+    while (const auto input = session.next()) {
+        if (input->kind != serve::Input::Kind::kFrame) continue;
+        if (input->frame.size() < wire::kFramePrefixSize) continue;
+        wire::Reader body(input->frame.slice(wire::kFramePrefixSize));
+        const auto header = wire::decode_request_header(body);
+        const auto as = [&]<class Request>(Request) -> Request {
+            if (!header || header->api_key != Request::kApiKey) return {};
+            if (!wire::has_version<Request>(header->api_version)) return {};
+            return wire::decode<Request>(body, header->api_version).value_or(Request());
+        };
+        add(as(wire::ProduceRequest()).timeout_ms);
+        add(as(wire::ConsumerGroupHeartbeatRequest()).rebalance_timeout_ms);
+        const auto join = as(wire::JoinGroupRequest());
+        add(join.session_timeout_ms);
+        add(join.rebalance_timeout_ms);
+        const auto init = as(wire::InitProducerIdRequest());
+        if (init.transactional_id) add(init.transaction_timeout_ms);
+    }
+    return timeouts;
+}
+
+std::map<std::size_t, FaultReaction> reactions_to_faults(const std::filesystem::path& run) {
+    std::map<std::size_t, FaultReaction> reactions;
+    FaultReaction before_faults;
+    FaultReaction* current = &before_faults;
+    std::string last_copy;
+    std::string affected;  // This name is empty if the fault can affect all copies.
+    // Read one frame at a time, because the trace of a busy application does not fit in memory.
+    auto trace = reports::TraceFrames::open(run / kTraceFile);
+    for (std::size_t frame = 0; trace && frame < trace->frames().size(); ++frame) {
+        const auto log = trace->read(frame, {});
+        for (std::size_t i = 0; log && i < log->size(); ++i) {
+            if (log->is<model::AppEnded>(i)) return reactions;
+            if (log->is<model::FaultBegan>(i)) {
+                const auto number = log->number(i, &model::FaultBegan::fault).value_or(0);
+                current = &reactions[static_cast<std::size_t>(number)];
+                affected = log->text(i, &model::FaultBegan::action) == "message" ? last_copy : "";
+            }
+            if (!log->is<model::AppMessage, model::AppExited>(i)) continue;
+            last_copy = log->process_of(i);
+            if (!affected.empty() && affected != last_copy) continue;
+            if (log->number(i, &model::AppExited::status) > 0) current->has_exited = true;
+            if (log->text(i, &model::AppMessage::side) != "request") continue;
+            const std::string api(log->text(i, &model::AppMessage::api).value_or(""));
+            if (std::ranges::count(current->requests, api) == 0) current->requests.push_back(api);
+        }
+    }
+    return reactions;
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,239 @@
+#include "scenarios/search/hunt/app/sessions.h"
+
+#include <fmt/format.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <csignal>
+#include <fstream>
+#include <utility>
+
+#include "checkers/caveat_list.h"
+#include "reports/json/verdict_json.h"
+#include "reports/story/headline.h"
+#include "scenarios/launch/saved_run.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/run/run_folder.h"
+#include "scenarios/search/batch/results/hunt_result.h"
+#include "scenarios/search/hunt/app/aimed_faults.h"
+#include "sim/native/os/cores.h"
+#include "sim/native/os/input_file.h"
+#include "sim/native/os/output_file.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+namespace {
+
+constexpr std::string_view kSessionOutput = "output.txt";
+/// A session is killed if it still has no verdict this long after it was cut off.
+constexpr std::int64_t kNsForVerdict = 20'000'000'000;
+constexpr std::string_view kCutOff = "the session was cut off at its time limit or by --budget";
+
+void read_results(HuntedSession& session) {
+    const std::filesystem::path run = latest_run_in(session.out);
+    if (run.empty()) return;
+    session.run = run;
+    std::error_code ignored;
+    std::filesystem::rename(session.out / kSessionOutput, session.run / kSessionOutput, ignored);
+    const auto text = os::read_whole_file((session.run / kVerdictFile).string());
+    if (!text) return;
+    auto summary = reports::read_verdict_json(*text, kVerdictFile, checkers::list_caveats());
+    if (summary) session.summary = std::move(*summary);
+}
+
+bool is_about_application(const std::string& property) {
+    return property.starts_with("app.");
+}
+
+std::string signature_in(const HuntedSession& session, const std::string& property) {
+    const Plan& plan = session.plan;
+    sim::RunningHash hash;
+    hash.add(std::string_view(plan.scenario));
+    hash.add(std::string_view(plan.title));
+    const auto* protocol =
+        session.summary ? session.summary->verdict.find("client.protocol") : nullptr;
+    if (protocol && protocol->has_violation()) hash.add(std::string_view(protocol->name));
+    return fmt::format("{}-{:08x}", property, hash.value() >> 32U);
+}
+
+Outcome outcome_without_verdict(const HuntedSession& session) {
+    using enum Outcome::Ending;
+    if (!session.exit_status) return {kOverLimit, "the session did not end"};
+    const int status = *session.exit_status;
+    const std::string why = fmt::format("assize serve ended with exit code {}", status);
+    const std::set<int> crashes{5, 70, 128 + SIGABRT, 128 + SIGSEGV};
+    if (!crashes.contains(status))
+        return {kNoVerdict, session.was_cut_off ? std::string(kCutOff) : why};
+    const bool is_internal = status == static_cast<int>(ExitCode::kInternal);
+    const char* property = is_internal ? kInternalErrorProperty : kCrashProperty;
+    return {.ending = is_internal ? kInternalError : kCrashed,
+            .failures = {{.property = property,
+                          .signature = signature_in(session, property),
+                          .summary = why + ": see output.txt"}}};
+}
+
+}  // namespace
+
+HuntedSession::~HuntedSession() {
+    std::error_code ignored;
+    if (!is_kept) std::filesystem::remove_all(out, ignored);
+}
+
+std::string HuntedSession::end_of_output() const {
+    constexpr std::streamoff kBytes = 1'500;
+    std::ifstream file(run / kSessionOutput, std::ios::ate);
+    const std::streamoff size = file.tellg();
+    file.seekg(std::max<std::streamoff>(size - kBytes, 0));
+    std::string text;
+    if (size > kBytes) std::getline(file, text);  // Skip the first line, which may be incomplete.
+    std::getline(file, text, '\0');
+    return text;
+}
+
+SessionPool::SessionPool(Options options) : options_(std::move(options)) {
+    std::error_code ignored;
+    std::filesystem::remove_all(options_.folder, ignored);
+}
+
+SessionPool::~SessionPool() {
+    cancel();
+    std::error_code unless_empty;
+    std::filesystem::remove(options_.folder, unless_empty);
+}
+
+bool SessionPool::has_room() const {
+    return running_.empty() ||
+           (children_.has_room() && running() < fit_in_memory_ &&
+            (options_.has_virtual_time || since_start_.elapsed_ns() >= pace_ns_));
+}
+
+sim::Result<void, std::string> SessionPool::start(std::uint64_t job, Plan plan,
+                                                  std::int64_t limit_ns) {
+    const auto session = std::make_shared<HuntedSession>();
+    session->job = job;
+    session->plan = std::move(plan);
+    session->limit_ns = limit_ns;
+    since_start_ = os::Stopwatch();
+    session->run = session->out = options_.folder / std::to_string(++started_);
+    const std::filesystem::path file = session->out / kPlanFile;
+    TRY(os::write_whole_file(file, to_toml(session->plan)));
+
+    std::vector<std::string> words = options_.serve;
+    words.insert(words.end(), {file.string(), "--port", "0", "--out", session->out.string(), "--"});
+    words.insert(words.end(), options_.command.begin(), options_.command.end());
+    os::ChildOptions child{.file = (session->out / kSessionOutput).string()};
+    // Put temporary files into the session's folder, because a killed session cannot remove the
+    // keys or the socket files that it generated.
+    if (options_.has_virtual_time ||
+        is_secure(completed(session->plan.security, session->plan.cluster))) {
+        child.environment["TMPDIR"] = std::filesystem::absolute(session->out).string();
+    }
+    if (const auto started = children_.start(started_, words, child, limit_ns + kNsForVerdict);
+        !started)
+        return sim::Failure(fmt::format("cannot start {}: {}", words.front(), started.error()));
+    running_[started_] = session;
+    return {};
+}
+
+std::shared_ptr<HuntedSession> SessionPool::take() {
+    for (const auto& [number, each] : running_) {
+        if (each->clock.elapsed_ns() >= each->limit_ns && !std::exchange(each->was_cut_off, true))
+            children_.signal(number, SIGTERM);
+    }
+    const auto ended = children_.take();
+    if (!ended) return nullptr;
+    const std::shared_ptr<HuntedSession> session = running_.extract(ended->job).mapped();
+    session->exit_status = ended->exit_status;
+    session->wall_ns = ended->wall_ns;
+    read_results(*session);
+    if (session->summary && session->summary->completed) session->was_cut_off = false;
+
+    // The usage includes the applications. ru_maxrss is the size of the largest process, in KiB.
+    rusage used{};
+    getrusage(RUSAGE_CHILDREN, &used);
+    const std::int64_t cpu_us = (used.ru_utime.tv_sec + used.ru_stime.tv_sec) * 1'000'000 +
+                                used.ru_utime.tv_usec + used.ru_stime.tv_usec;
+    pace_ns_ = (cpu_us * 1'000 + os::own_cpu_ns()) / ++ended_ * 4 / 3 / os::number_of_cores();
+    const std::int64_t bytes = (used.ru_maxrss + 1) * 1'024 * (session->plan.app->copies + 1);
+    fit_in_memory_ = sysconf(_SC_PHYS_PAGES) * sysconf(_SC_PAGESIZE) / 2 / bytes;
+    return session;
+}
+
+void SessionPool::cancel(std::uint64_t first_job) {
+    std::erase_if(running_, [&](const auto& each) {
+        if (each.second->job < first_job) return false;
+        children_.kill(each.first);  // Kill the processes before their files are removed.
+        return true;
+    });
+}
+
+Outcome outcome_of(const HuntedSession& session, const AttemptLimits& limits) {
+    using enum Outcome::Ending;
+    if (!session.summary) return outcome_without_verdict(session);
+    const checkers::Verdict& verdict = session.summary->verdict;
+    Outcome outcome{.ending = kUndecided, .trace_hash = session.summary->trace_hash};
+    outcome.stats.events = static_cast<std::uint64_t>(session.summary->stats.events);
+    outcome.stats.virtual_time = sim::Duration::nanoseconds(session.summary->stats.virtual_ns);
+    for (const auto* each : verdict.caveats()) outcome.caveats.emplace_back(each->id);
+    outcome.failures = failures_of(verdict, limits, [&](const checkers::PropertyVerdict& each) {
+        return signature_in(session, each.name);
+    });
+    const bool may_give_up =
+        std::ranges::any_of(effective_plan(session).faults, may_stop_application);
+    std::erase_if(outcome.failures, [&](const Failure& each) {
+        if (is_about_application(each.property) && !outcome.caveats.empty()) {
+            outcome.why = "a known cause in Kafka broke a promise: " + outcome.caveats.front();
+            return true;
+        }
+        if (each.property != "app.progress" || !may_give_up) return false;
+        outcome.why = "no progress after an error at which an application may give up";
+        return true;
+    });
+    const reports::Headline headline = reports::headline_of(verdict);
+    for (Failure& each : outcome.failures) {
+        if (!headline.impact || headline.impact->property != each.property) continue;
+        each.summary =
+            fmt::format("{}: {}", reports::in_words(*headline.impact), headline.about->summary);
+    }
+    if (outcome.why.empty())
+        outcome.undecided =
+            session.was_cut_off ? std::string(kCutOff) : checkers::undecided_check(verdict);
+    if (!outcome.failures.empty()) {
+        outcome.ending = kViolated;
+    } else if (outcome.why.empty() && session.was_cut_off) {
+        outcome.why = fmt::format("{}: {}", kCutOff, checkers::why_undecided(verdict));
+    } else if (outcome.why.empty() && verdict.result == checkers::Result::kUndecided) {
+        outcome.why = checkers::why_undecided(verdict);
+        if (session.exit_status == static_cast<int>(ExitCode::kBadInput))
+            outcome.ending = kIdleFault;
+    } else if (outcome.why.empty() && session.exit_status != 0 && outcome.caveats.empty()) {
+        outcome.why = fmt::format("exit code {} of the session", session.exit_status.value_or(-1));
+    } else if (outcome.why.empty()) {
+        outcome.ending = kHeld;
+    }
+    return outcome;
+}
+
+Plan effective_plan(const HuntedSession& session) {
+    Plan plan = session.plan;
+    for (std::size_t number = plan.faults.size(); session.summary && number > 0; --number) {
+        const auto& fired = session.summary->faults_fired;
+        if (std::ranges::count(fired, static_cast<std::int64_t>(number)) == 0)
+            remove_from_chain(plan, number - 1);
+    }
+    return plan;
+}
+
+std::set<std::string> unchecked_in(const HuntedSession& session) {
+    std::set<std::string> sentences;
+    for (const checkers::PropertyVerdict& each : session.summary->verdict.properties) {
+        if (!is_about_application(each.name) || each.status != checkers::Status::kUndecided)
+            continue;
+        sentences.insert(each.name + ": " + (each.summary.empty() ? each.reason : each.summary));
+    }
+    return sentences;
+}
+
+}  // namespace assize::scenarios

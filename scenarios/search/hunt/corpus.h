@@ -1,0 +1,94 @@
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "scenarios/console/common_options.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/search/batch/attempt.h"
+#include "scenarios/search/batch/outcome.h"
+#include "sim/native/os/cores.h"
+#include "sim/result.h"
+
+namespace assize::scenarios {
+
+// A corpus is a folder with one plan file for each kind of failure that hunts have found. The path
+// of a file is `<folder>/<property>/<signature>.toml`.
+//
+// A failure is "open" until it is fixed. The plan of an open failure expects the violation or its
+// caveat, so `assize run` exits with code 0 for this plan. A plan for a real application has no
+// such expectation, and fails until the application is fixed.
+
+/// A plan file of the corpus.
+struct CorpusEntry {
+    std::string path;
+    Plan plan;
+    Failure failure;               // The failure that is recorded in the header of the file.
+    bool is_marked_fixed = false;  // True if the header has the line "# fixed".
+    /// The reason why this version of Assize cannot read the plan. If it is set, `plan` is empty.
+    std::string error = {};
+
+    /// Returns true if the failure is not fixed yet. The plan of a fixed failure is a regression
+    /// test, and must pass.
+    bool is_open() const;
+    /// Returns which violations count in a run of the plan. All violations count if the failure was
+    /// found with --strict.
+    Judged judged() const { return failure.unpromised.empty() ? Judged::kPromises : Judged::kAll; }
+    /// Returns the options that decide whether a run of the plan fails. If the plan file names a
+    /// caveat, these options deny that caveat, so that its violations fail the run.
+    AttemptLimits limits() const;
+};
+
+/// Returns the relative path of a failure in a corpus: "<property>/<signature>.toml".
+std::string place_in_corpus(const Failure& failure);
+
+/// Returns all files of a corpus, sorted by path. A missing folder counts as an empty corpus.
+/// Fails: the path is not a folder, a file cannot be read, or a file is missing the header comment
+/// that identifies its failure.
+sim::Result<std::vector<CorpusEntry>, std::string> read_corpus(const std::string& folder);
+
+/// Returns the entry of the unfixed failure with the same signature, or null if there is no such
+/// entry.
+const CorpusEntry* find_open(const std::vector<CorpusEntry>& corpus, const Failure& failure);
+
+/// Writes the plan of an unfixed failure, and returns its path. Atomically replaces an older file
+/// with the same signature. `note` is added to the header as a comment, and can have several lines.
+/// Fails: the file cannot be written. The error message names the file.
+sim::Result<std::string, std::string> keep(const std::string& folder, const Plan& plan,
+                                           const Failure& failure, const std::string& note = {});
+
+/// Marks a failure as fixed, so that its plan becomes a regression test that must pass.
+/// Fails: the file cannot be written.
+sim::Result<void, std::string> mark_fixed(const CorpusEntry& corpus_entry);
+
+/// The result of running a corpus plan, compared with the failure that its file records.
+enum class CorpusStatus : std::uint8_t {
+    kStillFails,  // The failure is not marked as fixed, and still occurs.
+    kFixed,       // The failure is not marked as fixed, but the plan now passes.
+    kStillHolds,  // The failure is marked as fixed, and the plan still passes.
+    kFailsAgain,  // The failure is marked as fixed, but the plan fails again, in any way.
+    kFailsAnew,   // The failure is not marked as fixed, and the plan now fails in a different way.
+    kStale,       // The run has no verdict, because the plan does not fit this version of Assize.
+    kUndecided,   // The run has no failure, but did not pass either. For example, it hit a limit.
+};
+std::string_view to_string(CorpusStatus corpus_status);
+
+/// Compares the outcome of a run with the failure that the corpus entry records.
+CorpusStatus corpus_status_of(const CorpusEntry& corpus_entry, const Outcome& outcome);
+
+/// The options of `assize corpus`.
+struct CorpusOptions {
+    std::string action;
+    std::string plan;
+    std::string folder = "corpus";
+    int workers = os::number_of_cores();
+    bool update = false;
+    Judged judged = Judged::kPromises;
+};
+
+/// Adds a failure to a corpus, lists the failures of a corpus, or runs its plans again.
+ExitCode run_corpus(const CorpusOptions& options, const CommonOptions& common);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,239 @@
+#include "scenarios/search/hunt/findings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "reports/words/quoting.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/permissions.h"
+#include "scenarios/search/batch/differences.h"
+#include "scenarios/search/batch/results/plan_comment.h"
+#include "sim/native/os/subprocess.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+void add_seed(FailureKind& kind, std::uint64_t seed) {
+    ++kind.runs;
+    const auto at = std::ranges::lower_bound(kind.seeds, seed);
+    if (at != kind.seeds.end() && *at == seed) return;
+    kind.seeds.insert(at, seed);
+    if (kind.seeds.size() > kSeedsOfKind) kind.seeds.pop_back();
+}
+
+/// Returns the hash of one run. The caller combines these hashes with XOR, so that the order in
+/// which the runs end does not matter.
+std::uint64_t hash_of_run(std::uint64_t seed, std::uint64_t trace_hash) {
+    sim::RunningHash hash;
+    hash.add(seed);
+    hash.add(trace_hash);
+    return hash.value();
+}
+
+Failure difference(const Outcome& first, const Outcome& second) {
+    return {
+        .property = kDeterminismProperty,
+        .signature = kDeterminismProperty,
+        .summary = "two runs of the same plan differ",
+        .expected = fmt::format("trace {:016x}, {}", first.trace_hash, to_string(first.ending)),
+        .observed = fmt::format("trace {:016x}, {}", second.trace_hash, to_string(second.ending))};
+}
+
+}  // namespace
+
+Findings::Findings(const HuntOptions& options) : options_(options) {
+    result_.seed = options.seed;
+    result_.parts = {{.command = options.command, .shard = options.shard}};
+}
+
+void Findings::add_fresh(std::uint64_t seed, const Outcome& outcome) {
+    result_.parts.front().runs = ++result_.runs;
+    ++result_.endings[std::string(to_string(outcome.ending))];
+    result_.trace_hash ^= hash_of_run(seed, outcome.trace_hash);
+    result_.events += static_cast<std::int64_t>(outcome.stats.events);
+    result_.virtual_time += outcome.stats.virtual_time;
+    for (const std::string& probe : outcome.probes) {
+        if (++result_.probes[probe] == 1) result_.last_new_run = result_.runs;
+    }
+    for (const std::string& id : outcome.caveats) {
+        add_caveat_runs(result_, id, 1, seed);
+        add_example(kCaveatExample + id, seed);
+    }
+    if (outcome.has_unscoped_caveat) ++result_.runs_with_unscoped_caveat;
+    if (outcome.run_impact.lost > 0) {
+        add_loss_runs(result_, 1, {seed});
+        add_example(kLossExample, seed);
+    }
+    add_exit_code(result_, options_.source.file(seed),
+                  static_cast<int>(exit_code_of(outcome.ending)));
+    if (outcome.failures.empty()) {
+        if (outcome.ending != Outcome::Ending::kHeld) add_open(seed, outcome);
+        return;
+    }
+    // The violations of one run usually have the same cause, but its differences need not.
+    for (const Failure& each : outcome.failures) {
+        if (&each == &outcome.failures.front() || each.property == kDifferenceProperty)
+            add_failure(seed, each, outcome);
+    }
+}
+
+void Findings::add_failure(std::uint64_t seed, const Failure& failure, const Outcome& outcome) {
+    FailureKind* kind = find_kind(result_.kinds, failure);
+    // Only the first shard runs the plans of the corpus. To recognize a known failure, every other
+    // shard looks up the failure's signature in the corpus.
+    if (!kind && options_.shard.index > 0) {
+        const CorpusEntry* corpus_entry = find_open(options_.corpus, failure);
+        if (corpus_entry) kind = &add_known(*corpus_entry, failure, outcome);
+    }
+    if (!kind) kind = &add_kind(failure, options_.source.plan(seed), nullptr, outcome);
+    const auto shortest = shortest_.find(failure.signature);
+    if (shortest != shortest_.end() && outcome.stats.events < shortest->second.events) {
+        shortest->second = {options_.source.plan(seed), outcome.stats.events};
+    }
+    if (kind->scenario.empty()) kind->scenario = options_.source.file(seed);
+    add_seed(*kind, seed);
+    if (kind->runs == 1) report();
+}
+
+void Findings::add_example(const std::string& key, std::uint64_t seed) {
+    const auto [example, is_new] = result_.examples.try_emplace(key);
+    if (is_new || seed < example->second.seed)
+        example->second = {seed, options_.source.reproduce(seed)};
+}
+
+void Findings::add_open(std::uint64_t seed, const Outcome& outcome) {
+    const std::string key =
+        fmt::format("{}: {}", to_string(outcome.ending),
+                    outcome.undecided.empty() ? outcome.why : outcome.undecided);
+    add_example(key, seed);
+    OpenRuns& open = result_.open[key];
+    if (++open.runs == 1) {
+        open.seed = seed;
+        open.why = outcome.why;
+    }
+}
+
+void Findings::add_replayed(const CorpusEntry& corpus_entry, const Outcome& outcome) {
+    ++result_.replayed;
+    ++result_.corpus[std::string(to_string(corpus_status_of(corpus_entry, outcome)))];
+    if (outcome.failures.empty()) return;
+    const auto recorded =
+        std::ranges::find(outcome.failures, corpus_entry.failure.signature, &Failure::signature);
+    const bool is_recorded = recorded != outcome.failures.end();
+    const Failure& failure = is_recorded ? *recorded : outcome.failures.front();
+    if (find_kind(result_.kinds, failure)) return;
+    if (is_recorded) {
+        add_known(corpus_entry, failure, outcome);
+        return;
+    }
+    add_kind(failure, corpus_entry.plan, &corpus_entry, outcome);
+    report();
+}
+
+FailureKind& Findings::add_known(const CorpusEntry& corpus_entry, const Failure& failure,
+                                 const Outcome& outcome) {
+    return result_.kinds.emplace_back(
+        FailureKind{.failure = failure,
+                    .trace_hash = outcome.trace_hash,
+                    .reproduce = replay_command(corpus_entry),
+                    .plan_file = corpus_entry.path,
+                    .was_known = true,
+                    .faults = corpus_entry.plan.faults.size(),
+                    .faults_found = corpus_entry.plan.faults.size(),
+                    .open_plan = open_plan_of(failure),
+                    .first_run = result_.runs,
+                    .fault_lines = fault_lines_of(corpus_entry.plan)});
+}
+
+void Findings::add_difference(const Plan& plan, const CorpusEntry* replayed, const Outcome& first,
+                              const Outcome& second) {
+    const Failure failure = difference(first, second);
+    FailureKind* kind = find_kind(result_.kinds, failure);
+    if (!kind) kind = &add_kind(failure, plan, replayed, first);
+    if (replayed) {
+        ++kind->runs;
+    } else {
+        add_seed(*kind, plan.seed);
+    }
+    if (kind->runs == 1) report();
+}
+
+void Findings::report() const {
+    if (options_.on_new_kind) options_.on_new_kind(result_);
+}
+
+/// Adds a new kind of failure. Saves its plan in the corpus immediately, because the hunt can end
+/// at any time.
+FailureKind& Findings::add_kind(const Failure& failure, const Plan& plan,
+                                const CorpusEntry* replayed, const Outcome& outcome) {
+    const std::string command =
+        replayed ? replay_command(*replayed) : options_.source.reproduce(plan.seed);
+    FailureKind& kind = result_.kinds.emplace_back(FailureKind{.failure = failure,
+                                                               .trace_hash = outcome.trace_hash,
+                                                               .reproduce = command,
+                                                               .faults = plan.faults.size(),
+                                                               .faults_found = plan.faults.size(),
+                                                               .open_plan = open_plan_of(failure),
+                                                               .first_run = result_.runs});
+    for (const Failure& other : outcome.failures) {
+        if (other.property != failure.property && other.property != kDifferenceProperty)
+            kind.also.push_back(other.property);
+    }
+    result_.last_new_run = result_.runs;
+    shortest_.emplace(failure.signature, FailedRun{plan, outcome.stats.events});
+    keep_plan(kind, plan, origin_of(kind));
+    return kind;
+}
+
+std::string Findings::open_plan_of(const Failure& failure) const {
+    return sim::value_or(options_.open_plans, failure.signature, "");
+}
+
+std::string Findings::replay_command(const CorpusEntry& corpus_entry) const {
+    return "assize replay " + reports::for_shell(corpus_entry.path) +
+           policy_options(options_.of_run.caveats, options_.of_run.strict) + permission_options();
+}
+
+std::string Findings::origin_of(const FailureKind& kind) const {
+    return fmt::format("found by assize {} with: {}", options_.git, kind.reproduce);
+}
+
+/// Saves the plan in the corpus. If the file cannot be written, the user can still reproduce the
+/// failure from the seed in the hunt's result.
+void Findings::keep_plan(FailureKind& kind, const Plan& plan, const std::string& note) {
+    // Save no plan if the failure is an unmet expectation of the scenario, because the scenario
+    // itself reproduces such a failure.
+    if (kind.failure.signature.ends_with(kNotAsExpected)) return;
+    if (options_.hint) kind.hint = options_.hint(plan, kind.failure);
+    const auto corpus_entry = keep(options_.keep_in, plan, kind.failure,
+                                   kind.hint.empty() ? note : kind.hint + "\n" + note);
+    if (corpus_entry) {
+        kind.plan_file = *corpus_entry;
+    } else {
+        result_.errors.push_back(corpus_entry.error());
+    }
+}
+
+void Findings::add_shrunk(std::size_t index, Shrunk shrunk) {
+    FailureKind& kind = result_.kinds.at(index);
+    const Plan& original = plan_of(kind);
+    // The shrinker of real plans may not have run the original plan.
+    shrunk.events_at_first = shortest_.at(kind.failure.signature).events;
+    kind.faults_found = original.faults.size();
+    kind.failure = shrunk.failure;
+    kind.faults = shrunk.plan.faults.size();
+    kind.fault_lines = fault_lines_of(shrunk.plan);
+    kind.shrink_runs = shrunk.tries;
+    keep_plan(kind, shrunk.plan, origin_of(kind) + "\n" + note_of(shrunk, original));
+    report();
+}
+
+std::int64_t Findings::new_kinds() const {
+    return std::ranges::count(result_.kinds, false, &FailureKind::was_known);
+}
+
+}  // namespace assize::scenarios

@@ -1,0 +1,82 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "scenarios/plan/plan.h"
+#include "scenarios/search/batch/attempt.h"
+#include "scenarios/search/batch/results/hunt_result.h"
+#include "scenarios/search/batch/shard.h"
+#include "scenarios/search/batch/shrink/shrink.h"
+#include "scenarios/search/batch/workers/ranks.h"
+#include "scenarios/search/hunt/corpus.h"
+
+namespace assize::scenarios {
+
+/// Provides the plan for each seed of a hunt. The result of each function depends only on the seed.
+struct PlanSource {
+    std::function<Plan(std::uint64_t seed)> plan;
+    /// Returns the command that repeats the run of a seed.
+    std::function<std::string(std::uint64_t seed)> reproduce;
+    /// Returns the path of the scenario file from which a seed's plan is made. Returns an empty
+    /// string if the plan does not come from a file.
+    std::function<std::string(std::uint64_t seed)> file;
+};
+
+/// A hunt ends as soon as it reaches any of these limits. An empty value means no limit.
+struct HuntLimits {
+    std::optional<std::int64_t> runs = std::nullopt;
+    /// The limit on real time, including shrinking. If there are failures, a quarter of this time
+    /// is reserved for shrinking.
+    std::optional<std::int64_t> budget_seconds = std::nullopt;
+    /// The limit on the number of new kinds of failure.
+    std::optional<std::int64_t> kinds = std::nullopt;
+};
+
+struct HuntOptions {
+    PlanSource source;
+    /// The command line of the whole hunt, without its limits, such as "assize hunt --seed 0x2a".
+    std::string command = {};
+    std::uint64_t seed = 1;  // The seed of the first run. Later runs use consecutive seeds.
+    Shard shard = {};
+    HuntLimits limits = {};
+    int workers = 1;
+    Ranks* ranks = nullptr;  // Other processes that also run seeds. See assist_hunt().
+    AttemptLimits of_run = {};
+    int wall_seconds_of_run = 60;
+    /// The saved plans of earlier failures. The first shard runs these plans before any new seeds.
+    std::vector<CorpusEntry> corpus = {};
+    /// Failures that were seen before, but whose cause is still unknown. Maps the signature of each
+    /// failure to the name of its plan in the scenario library.
+    std::map<std::string, std::string> open_plans = {};
+    std::string keep_in = {};  // The corpus folder for new failures.
+    std::string git = {};      // The git revision that is recorded in new corpus files.
+    std::function<Shrunk(const Plan&, const Failure&, const ShrinkOptions&)> shrink = {};
+    std::function<bool()> interrupted = {};
+    /// Called after each run, and about ten times a second.
+    std::function<void(const HuntResult& so_far)> on_progress = {};
+    /// Called after a new kind of failure has been saved, and again after it has been shrunk.
+    std::function<void(const HuntResult& so_far)> on_new_kind = {};
+    /// True if the runs have real processes. Fewer runs are then repeated, and shrinking may take
+    /// longer.
+    bool has_real_processes = false;
+    std::function<std::string(const Plan&, const Failure&)> hint = {};  // See FailureKind::hint.
+};
+
+/// Runs the plans of the corpus and then new seeds, and groups the failures by signature. The plan
+/// of each new kind of failure is saved immediately, and is replaced after shrinking.
+///
+/// Every failed run and every 64th passing run is repeated. If the second trace differs from the
+/// first, the hunt reports a "determinism" failure.
+HuntResult hunt(const HuntOptions& options);
+
+/// Helps a hunt that runs under MPI. This process runs seeds for the main process (MPI rank 0),
+/// which calls hunt(). Returns false if rank 0 stopped responding.
+/// Requires: `options.ranks` is set, and the source of plans is the same as in rank 0.
+bool assist_hunt(const HuntOptions& options);
+
+}  // namespace assize::scenarios

@@ -1,0 +1,435 @@
+#include "scenarios/search/hunt/hunt_command.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <cstdio>
+#include <cstdlib>
+#include <filesystem>
+#include <fstream>
+#include <memory>
+#include <optional>
+#include <string_view>
+#include <system_error>
+#include <utility>
+
+#include "reports/html/document_html.h"
+#include "reports/words/quoting.h"
+#include "reports/words/sentences.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/common_options.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_document.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/console/progress.h"
+#include "scenarios/launch/load_plan.h"
+#include "scenarios/launch/saved_run.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/permissions.h"
+#include "scenarios/plan/property_names.h"
+#include "scenarios/run/exit_code.h"
+#include "scenarios/search/batch/differences.h"
+#include "scenarios/search/batch/results/hunt_result.h"
+#include "scenarios/search/batch/results/junit.h"
+#include "scenarios/search/batch/results/plan_comment.h"
+#include "scenarios/search/hunt/app/app_hunt.h"
+#include "scenarios/search/hunt/corpus.h"
+#include "scenarios/search/hunt/hunt.h"
+#include "scenarios/search/hunt/hunt_json.h"
+#include "scenarios/search/hunt/hunt_report.h"
+#include "sim/native/os/output_file.h"
+#include "sim/native/os/stopwatch.h"
+#include "sim/native/os/subprocess.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// The result files of a hunt. They are written at the start, after each new kind of failure, and
+/// at the end, so that the findings survive if the hunt is killed.
+struct HuntFiles {
+    std::filesystem::path folder;
+    std::filesystem::path junit;  // Empty if no JUnit file should be written.
+
+    /// Writes the files, and returns an error message for each file that could not be written.
+    /// `trouble` is a reason why the hunt does not pass even without failures, such as a missing
+    /// shard. It may be empty.
+    std::vector<std::string> write(const HuntResult& result, const std::string& trouble) const;
+
+    std::filesystem::path page() const { return folder / "hunt.html"; }
+};
+
+namespace fs = std::filesystem;
+
+std::vector<std::string> HuntFiles::write(const HuntResult& result,
+                                          const std::string& trouble) const {
+    const std::string git(build_info().git_revision);
+    std::vector<std::string> errors;
+    const auto write = [&](const fs::path& path, const std::string& content) {
+        if (auto written = os::write_whole_file(path, content); !written)
+            errors.push_back(written.error());
+    };
+    write(folder / kHuntFile, to_hunt_json(result, git));
+    write(page(), reports::to_html(hunt_document(result, {.trouble = trouble, .folder = folder}),
+                                   "assize hunt"));
+    if (!junit.empty()) write(junit, to_junit(result, format::property_names(), git, trouble));
+    return errors;
+}
+
+/// The conditions for a hunt to pass, besides having no failure.
+struct HuntRequirements {
+    bool all_probes = false;
+    bool all_parts = false;  // If true, every shard must be present and finished.
+};
+
+bool has_kind(const HuntResult& result, const char* property) {
+    return std::ranges::any_of(
+        result.kinds, [&](const FailureKind& kind) { return kind.failure.property == property; });
+}
+
+std::int64_t runs_that_ended(const HuntResult& result, Outcome::Ending ending) {
+    return sim::value_or(result.endings, std::string(to_string(ending)), 0);
+}
+
+/// A reason why a hunt does not pass, other than a failure that it found.
+struct HuntError {
+    ExitCode code = ExitCode::kHeld;
+    std::string why = {};
+};
+
+HuntError trouble_of(const HuntResult& result, const HuntRequirements& demands) {
+    using enum Outcome::Ending;
+    if (result.interrupted) {
+        return {ExitCode::kInterrupted, "the hunt was interrupted"};
+    }
+    if (std::string gaps = demands.all_parts ? gaps_in(result.parts) : ""; !gaps.empty()) {
+        return {ExitCode::kUndecided, std::move(gaps)};
+    }
+    if (result.runs + result.replayed == 0) return {ExitCode::kNothingRan, "nothing ran"};
+    if (result.runs > 0 && runs_that_ended(result, kNoVerdict) == result.runs) {
+        return {ExitCode::kBadInput, "no run has a verdict"};
+    }
+    const auto missing = sim::collect<std::string_view>(missing_probes(result), &Probe::name);
+    if (demands.all_probes && !missing.empty()) {
+        return {ExitCode::kViolated, fmt::format("no run reached {}", fmt::join(missing, ", "))};
+    }
+    // Check each scenario separately. If no run of one scenario tested anything, the passing runs
+    // of other scenarios must not hide this problem.
+    for (const auto& [scenario, best] : result.best_exit_codes) {
+        const auto code = static_cast<ExitCode>(best);
+        if (code <= ExitCode::kViolated || code == ExitCode::kCrashed ||
+            code == ExitCode::kInternal)
+            continue;
+        const bool is_only = result.best_exit_codes.size() == 1;
+        return {code, fmt::format("no run{} was decided", is_only ? "" : " of " + scenario)};
+    }
+    if (runs_that_ended(result, kOverLimit) > 0) {
+        return {ExitCode::kUndecided, "a run exceeded its limits"};
+    }
+    return {};
+}
+
+ExitCode exit_code_of_hunt(const HuntResult& result, const HuntError& trouble) {
+    using enum ExitCode;
+    const bool has_result = !result.interrupted && result.errors.empty();
+    return exit_code_for({{has_kind(result, kInternalErrorProperty), kInternal},
+                          {!result.errors.empty(), kCannotWrite},
+                          {has_result && has_kind(result, kDeterminismProperty), kNonDeterminism},
+                          {has_result && has_kind(result, kCrashProperty), kCrashed},
+                          {has_result && !result.kinds.empty(), kViolated},
+                          {true, trouble.code}});
+}
+
+/// The time limit for explaining failures. After this time, no more example runs are started.
+constexpr std::int64_t kExplainingNs = 10'000'000'000;
+
+/// Runs a plan in a child process, because the run may crash. Returns the run folder, or an empty
+/// path if no folder was written. A failure with a hint has real processes, and gets more time.
+std::filesystem::path run_example(const FailureKind& kind, const std::filesystem::path& out) {
+    std::error_code error;
+    std::filesystem::remove(out / "latest", error);
+    std::vector<std::string> command{std::filesystem::read_symlink("/proc/self/exe", error),
+                                     "run",
+                                     "--quiet",
+                                     kind.hint.empty() ? "--max-wall=10s" : "--max-wall=300s",
+                                     "--out=" + out.string(),
+                                     kind.plan_file};
+    for (const std::string& each : permission_arguments()) command.push_back(each);
+    os::run_and_capture(command, os::StandardError::kDropped);
+    return latest_run_in(out);
+}
+
+void add_story(FailureKind& kind, const std::filesystem::path& folder) {
+    const auto run = read_saved_run(folder.string());
+    if (!run || run->summary.stopped_early) return;
+    reports::Story story = reports::make_story(run->summary, run->log);
+    const checkers::PropertyVerdict* about = story.headline.about;
+    if (!about || about->name != kind.failure.property) {
+        // The run's explanation (`story`) is not about the failure that the hunt found. Discard the
+        // explanation if it describes a different known cause, because the hunt does not count that
+        // cause as a failure.
+        if (about && about->caveat && about->caveat->id != kind.failure.caveat) return;
+        if (story.headline.tone == reports::Tone::kGood) return;
+        if (!story.headline.limit) story.reasons.push_back(sentence_about(kind.failure));
+    }
+    story.headline = {story.headline.tone, story.headline.label, story.headline.sentence};
+    kind.story = std::move(story);
+    kind.story_folder = folder.string();
+}
+
+/// Adds an explanation to each failure. The explanation comes from the failure's saved run folder.
+/// If there is no such folder, the plan is run again, but only if it is small enough to be cheap.
+void add_stories(HuntResult& result, const std::filesystem::path& folder) {
+    const os::Stopwatch stopwatch;
+    for (std::size_t i = 0; i < result.kinds.size(); ++i) {
+        if (result.interrupted || InterruptGuard::is_interrupt_requested()) return;
+        FailureKind& kind = result.kinds[i];
+        if (ends_process(kind.failure) || kind.failure.property == kDeterminismProperty) continue;
+        if (kind.failure.property == kDifferenceProperty) continue;
+        std::filesystem::path run = kind.run_folder;
+        const bool is_small = !kind.plan_file.empty() && (kind.shrink_runs > 0 || kind.was_known);
+        if (run.empty() && is_small && stopwatch.elapsed_ns() < kExplainingNs)
+            run = run_example(kind, folder / fmt::format("failure-{}", i + 1));
+        if (!run.empty()) add_story(kind, run);
+    }
+}
+
+/// Finishes a hunt. Explains the shrunk failures and writes the result files. Then prints the
+/// report or the JSON, the annotations for GitHub Actions, and the errors, as `common` specifies.
+///
+/// Normally returns the exit code of the worst failure. An interrupt or an error in writing the
+/// results takes precedence. Returns kUndecided if a run exceeded its limits, if no run was
+/// decided, or if a shard is missing.
+ExitCode end_hunt(HuntResult result, const HuntRequirements& demands, const HuntFiles& files,
+                  const CommonOptions& common) {
+    const HuntError trouble = trouble_of(result, demands);
+    add_stories(result, files.folder);
+    const std::vector<std::string> unwritten = files.write(result, trouble.why);
+    result.errors.insert(result.errors.end(), unwritten.begin(), unwritten.end());
+    const ExitCode code = exit_code_of_hunt(result, trouble);
+    if (common.json) fmt::print("{}", to_hunt_json(result, std::string(build_info().git_revision)));
+    CommonOptions output = common;
+    output.quiet = common.quiet && result.kinds.empty();  // Failures are shown even with --quiet.
+    const std::string page = unwritten.empty() ? files.page().string() : "";
+    print_document(hunt_document(result, {.trouble = trouble.why, .exit_code = code, .page = page}),
+                   output);
+    std::fflush(stdout);
+    if (std::getenv("GITHUB_ACTIONS")) fmt::print(stderr, "{}", github_annotations(result));
+    for (const std::string& error : result.errors) print_error(code, error);
+    if (!trouble.why.empty()) print_error(code, trouble.why);
+    return code;
+}
+
+constexpr const char* kHuntNotEnded = "the hunt has not ended";
+
+/// Prints the first seed at the start of the hunt, so that the user has it even if the hunt
+/// crashes. The line goes to standard error, because standard output must start with the result.
+void print_head(const HuntSettings& settings, const HuntOptions& options,
+                const CommonOptions& common) {
+    if (common.quiet) return;
+    const bool has_command = !settings.command.empty();
+    fmt::print(stderr, "assize: hunting in {} from seed {}{}, with {} at a time{}\n",
+               settings.paths.empty() ? (has_command ? "the default cluster" : "random clusters")
+                                      : reports::listed(settings.paths),
+               seed_text(options.seed),
+               options.shard.count == 1 ? "" : ", shard " + to_string(options.shard),
+               reports::count_of(options.workers, has_command ? "session" : "run"),
+               options.ranks ? fmt::format(" on each of {} ranks", options.ranks->count()) : "");
+}
+
+HuntResult result_without_runs(const HuntSettings& settings, const HuntOptions& options) {
+    HuntResult result{.seed = options.seed, .parts = {{options.command, options.shard}}};
+    if (!settings.command.empty()) result.sessions.emplace();
+    return result;
+}
+
+/// Writes the initial result files. Installs the callbacks that update these files, show progress,
+/// and react to Ctrl-C.
+void begin_hunt(const HuntSettings& settings, HuntOptions& options, const HuntFiles& files,
+                ProgressLine& progress, const CommonOptions& common) {
+    // By GoogleTest's convention, a program creates this file to show that it supports sharding.
+    if (const char* path = std::getenv("GTEST_SHARD_STATUS_FILE")) std::ofstream touched(path);
+    options.interrupted = InterruptGuard::is_interrupt_requested;
+    options.on_new_kind = [&](const HuntResult& so_far) { files.write(so_far, kHuntNotEnded); };
+    options.on_progress = [&](const HuntResult& so_far) {
+        progress.show([&] { return hunt_progress(so_far); });
+    };
+    options.on_new_kind(result_without_runs(settings, options));
+    print_head(settings, options, common);
+}
+
+ExitCode lead_hunt(const HuntSettings& settings, HuntOptions options, const CommonOptions& common) {
+    const HuntFiles files{settings.folder(options.shard), settings.junit};
+    const InterruptGuard interrupt_guard;
+    std::optional<ProgressLine> progress(std::in_place, common, "hunting");
+    begin_hunt(settings, options, files, *progress, common);
+    HuntResult result = hunt(options);
+    progress.reset();
+    return end_hunt(std::move(result), {.all_probes = settings.all_probes}, files, common);
+}
+
+AppHuntOptions application_options(const HuntSettings& settings, HuntOptions hunt) {
+    std::error_code ignored;
+    std::vector<std::string> serve{std::filesystem::read_symlink("/proc/self/exe", ignored),
+                                   "serve", "--quiet"};
+    for (const std::string& each : permission_arguments()) serve.push_back(each);
+    std::string rest = policy_options(settings.caveats, settings.strict) + permission_options();
+    if (!settings.speed.empty()) {
+        serve.push_back("--speed=" + settings.speed);
+        rest += " --speed " + reports::for_shell(settings.speed);
+    }
+    if (settings.virtual_time) rest += " " + serve.emplace_back("--virtual-time");
+    if (settings.strict) serve.emplace_back("--strict");
+    for (const std::string& id : settings.caveats.allowed) serve.push_back("--allow=" + id);
+    for (const std::string& id : settings.caveats.denied) serve.push_back("--deny=" + id);
+    SessionPool::Options sessions{
+        .serve = std::move(serve),
+        .command = settings.command,
+        .folder = settings.folder(hunt.shard) /
+                  fmt::format("sessions-{:x}", hunt.seed + hunt.shard.index),
+        .size = hunt.workers,
+        .has_virtual_time = settings.virtual_time};
+    return {std::move(hunt), std::move(sessions), rest + application_words(settings)};
+}
+
+ExitCode run_application_hunt(const HuntSettings& settings, const CommonOptions& common) {
+    if (settings.all_probes) {
+        return print_error(ExitCode::kUsage, "--all-probes does not work with -- COMMAND");
+    }
+    auto given = hunt_options(settings);
+    if (!given) return print_error(given.error());
+    AppHuntOptions options = application_options(settings, std::move(*given));
+    const HuntFiles files{settings.folder(options.hunt.shard), settings.junit};
+    const InterruptGuard interrupt_guard;
+    std::optional<ProgressLine> progress(std::in_place, common, "hunting");
+    begin_hunt(settings, options.hunt, files, *progress, common);
+    auto result = hunt_application(options);
+    progress.reset();
+    if (result) return end_hunt(std::move(*result), {}, files, common);
+    const NoHunt& refusal = result.error();
+    const HuntResult nothing = result_without_runs(settings, options.hunt);
+    files.write(nothing, refusal.why);
+    if (common.json)
+        fmt::print("{}", to_hunt_json(nothing, std::string(build_info().git_revision)));
+    const CommonOptions only_summary{.quiet = true, .summary = common.summary};
+    print_document(hunt_document(nothing, {.trouble = refusal.why}), only_summary);
+    fmt::print(stderr, "{}", refusal.output);
+    return print_error(static_cast<ExitCode>(refusal.exit_status),
+                       "the hunt cannot start: " + refusal.why);
+}
+
+/// Returns true if the failure's file is a corpus entry for that failure. A shard may refer to such
+/// a file outside its folder, because --corpus and --new-to can name any folder.
+bool has_own_corpus_entry(const FailureKind& kind) {
+    if (std::error_code ignored; !fs::is_regular_file(kind.plan_file, ignored)) return false;
+    const auto failure = read_failure(comment_at_top(read_text(kind.plan_file).value_or("")));
+    return failure && failure->signature == kind.failure.signature;
+}
+
+/// Reads the result of one shard. Looks for the plans in the shard's folder first, because the
+/// folder may have been copied from another machine.
+sim::Result<HuntResult, LoadError> read_part(const fs::path& path) {
+    std::error_code ignored;
+    const fs::path file = fs::is_directory(path, ignored) ? path / kHuntFile : path;
+    const auto in_file = [&](const std::string& why) {
+        return bad_input(file.string() + ": " + why);
+    };
+    if (file != path) TRY(confine_path(file, {path}).map_error(bad_input));
+    const auto text = TRY(read_text(file.string()));
+    HuntResult part = TRY(read_hunt_json(text, file.string()).map_error(bad_input));
+    for (FailureKind& kind : part.kinds) {
+        if (!is_file_name(kind.failure.property) || !is_file_name(kind.failure.signature) ||
+            kind.failure.property.empty())
+            return sim::Failure(in_file("expected a property and a signature that are not paths"));
+        const fs::path here = file.parent_path() / "corpus" / place_in_corpus(kind.failure);
+        if (fs::exists(here, ignored)) kind.plan_file = here.string();
+        if (kind.plan_file.empty()) continue;
+        if (!fs::exists(kind.plan_file, ignored)) {
+            // Forget the path, because it could lead anywhere once the merge has made its folders.
+            part.errors.push_back(fmt::format("cannot copy {}: it does not exist", kind.plan_file));
+            kind.plan_file.clear();
+        } else if (!has_own_corpus_entry(kind)) {
+            TRY(confine_path(kind.plan_file, {file.parent_path()}).map_error(in_file));
+        }
+    }
+    return part;
+}
+
+/// Copies the plan of a failure into the merged corpus. Returns an error message if copying fails.
+std::optional<std::string> take_plan(FailureKind& kind, const fs::path& corpus) {
+    if (kind.plan_file.empty()) return std::nullopt;
+    const fs::path to = corpus / place_in_corpus(kind.failure);
+    std::error_code error, ignored;
+    fs::create_directories(to.parent_path(), error);
+    if (!error && !fs::equivalent(kind.plan_file, to, ignored)) {
+        fs::copy_file(kind.plan_file, to, fs::copy_options::overwrite_existing, error);
+    }
+    if (error) return fmt::format("cannot copy {}: {}", kind.plan_file, error.message());
+    kind.plan_file = to.string();
+    return std::nullopt;
+}
+
+bool has_same_seeds(const HuntResult& one, const HuntResult& other) {
+    return std::ranges::find_first_of(one.parts, other.parts, &HuntPart::has_seeds_of) !=
+           one.parts.end();
+}
+
+}  // namespace
+
+ExitCode run_hunt(HuntSettings settings, const CommonOptions& common) {
+    settings.command = common.client_command;
+    if (settings.merges) return run_merge(std::move(settings), common);
+    if (settings.is_real() && !settings.command.empty())
+        return print_error(ExitCode::kUsage,
+                           "--on, --clients and --compare do not work with -- COMMAND");
+    if (!settings.is_real() && settings.screen != HuntSettings::kUsualScreen)
+        return print_error(ExitCode::kUsage, "--screen needs --on or --clients");
+    if (!settings.command.empty()) return run_application_hunt(settings, common);
+    if (!settings.speed.empty()) return print_error(ExitCode::kUsage, "--speed needs -- COMMAND");
+    if (settings.virtual_time)
+        return print_error(ExitCode::kUsage, "--virtual-time needs -- COMMAND");
+    const std::unique_ptr<Ranks> ranks = settings.join_ranks();
+    // Under MPI, the default is one shard and one worker, because the ranks share all seeds and
+    // mpirun starts one rank for each core.
+    if (ranks && settings.shard.empty()) settings.shard = "1/1";
+    if (ranks && settings.workers.empty()) settings.workers = "1";
+    auto options =
+        settings.is_real() ? settings.real_options(settings, common) : hunt_options(settings);
+    if (!options) return print_error(options.error());
+    options->ranks = ranks.get();
+    if (!ranks || ranks->own() == 0) return lead_hunt(settings, std::move(*options), common);
+    // Catch the SIGTERM that mpirun sends, so that this process keeps running. If this process
+    // exited, mpirun would kill the main process (rank 0) before it has written its report.
+    const InterruptGuard interrupt_guard;
+    if (assist_hunt(*options)) return ExitCode::kHeld;
+    return print_error(ExitCode::kInternal, "rank 0 does not respond");
+}
+
+ExitCode run_merge(HuntSettings options, const CommonOptions& common) {
+    if (options.paths.empty() || !options.command.empty())
+        return print_error(ExitCode::kUsage,
+                           "--merge takes only the folders of shards, such as out/hunt-1of4");
+    if (options.out.empty()) options.out = "out/merged";
+    std::optional<HuntResult> merged;
+    for (const std::string& path : options.paths) {
+        auto part = read_part(path);
+        if (!part) return print_error(part.error());
+        if (merged && has_same_seeds(*merged, *part)) {
+            return print_error(ExitCode::kBadInput,
+                               fmt::format("{} has the same seeds as an earlier shard", path));
+        }
+        if (merged) {
+            merge(*merged, *part);
+        } else {
+            merged = std::move(*part);
+        }
+    }
+    for (FailureKind& kind : merged->kinds) {
+        auto error = take_plan(kind, fs::path(options.out) / "corpus");
+        if (error) merged->errors.push_back(std::move(*error));
+    }
+    return end_hunt(std::move(*merged), {.all_probes = options.all_probes, .all_parts = true},
+                    {options.out, options.junit}, common);
+}
+
+}  // namespace assize::scenarios

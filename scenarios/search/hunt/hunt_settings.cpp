@@ -1,0 +1,384 @@
+#include "scenarios/search/hunt/hunt_settings.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+#include <utility>
+#include <variant>
+
+#include "model/planted_bug.h"
+#include "reports/words/quoting.h"
+#include "scenarios/console/build_info.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/launch/scenario_library.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/format/read_scenario.h"
+#include "scenarios/plan/format/units.h"
+#include "scenarios/plan/generate/plan_of.h"
+#include "scenarios/plan/generate/swarm/swarm.h"
+#include "scenarios/plan/permissions.h"
+#include "scenarios/serve/session_loop.h"
+#include "scenarios/serve/session_replay.h"
+#include "sim/native/os/cores.h"
+#include "sim/native/os/stopwatch.h"
+#include "sim/native/os/subprocess.h"
+#include "sim/running_hash.h"
+
+namespace assize::scenarios {
+namespace {
+
+/// An input file of the hunt. It is a scenario, or a plan in which only the seed varies.
+struct HuntedFile {
+    std::string path;
+    std::string text;
+    std::vector<std::string> settings;
+    BrokerFile broker_file;
+    std::variant<Scenario, Plan> content = Plan{};
+};
+
+/// Returns the settings of a run. These are the user's settings, plus random values from the [hunt]
+/// table for the keys that the user did not set.
+std::vector<std::string> settings_for(const HuntedFile& file, std::uint64_t seed) {
+    std::vector<std::string> settings = file.settings;
+    const auto* scenario = std::get_if<Scenario>(&file.content);
+    if (!scenario || !scenario->hunt) return settings;
+    for (std::string& drawn : draw_settings(*scenario, seed)) {
+        const std::string key = drawn.substr(0, drawn.find('=') + 1);
+        const auto has_key = [&](const std::string& own) { return own.starts_with(key); };
+        if (std::ranges::none_of(file.settings, has_key)) settings.push_back(std::move(drawn));
+    }
+    // If the random values make the scenario invalid, drop them and use only the user's settings.
+    if (!read_scenario(file.text, file.path, settings, file.broker_file)) settings = file.settings;
+    settings.emplace_back("hunt.in_runs=true");
+    return settings;
+}
+
+Plan plan_with_seed(const HuntedFile& file, std::uint64_t seed) {
+    if (const auto* scenario = std::get_if<Scenario>(&file.content)) {
+        if (!scenario->hunt) return plan_of(*scenario, seed);
+        return draw_plan(
+            *read_scenario(file.text, file.path, settings_for(file, seed), file.broker_file), seed);
+    }
+    Plan plan = std::get<Plan>(file.content);
+    plan.seed = seed;
+    return plan;
+}
+
+template <class Read>
+sim::Result<void, LoadError> take_content(HuntedFile& file, Read read) {
+    if (!read) return sim::Failure(bad_input(to_string(read.error())));
+    file.content = std::move(*read);
+    return {};
+}
+
+sim::Result<HuntedFile, LoadError> read_hunted(const std::string& path, const PlanChoice& choice) {
+    if (has_session(path)) return sim::Failure(needs_standalone_plan(path));
+    auto text = TRY(read_scenario_text(path));
+    auto brokers = TRY(read_broker_file(choice.broker_config));
+    HuntedFile file{path, std::move(text), choice.settings, std::move(brokers)};
+    TRY(is_plan(file.text)
+            ? take_content(file, read_plan(file.text, path, file.settings, file.broker_file))
+            : take_content(file, read_scenario(file.text, path, file.settings, file.broker_file)));
+    const auto* scenario = std::get_if<Scenario>(&file.content);
+    if (!scenario || !scenario->hunt) return file;
+    const auto errors =
+        check_varied_values(*scenario->hunt, file.text, path, choice.settings, file.broker_file);
+    if (!errors.empty()) return sim::Failure(bad_input(to_string(errors)));
+    return file;
+}
+
+PlanSource swarm_source(const PlanChoice& swarm) {
+    const auto plan_for = [swarm](std::uint64_t seed) {
+        PlanChoice choice = swarm;
+        choice.seed = seed;
+        return *draw_chosen(choice);
+    };
+    return {.plan = plan_for,
+            .reproduce = [swarm](std::uint64_t seed) { return command_for(swarm, seed); },
+            .file = [](std::uint64_t) { return std::string(); }};
+}
+
+/// Returns a source of plans that uses the given files. The seed of a run selects one of the files,
+/// and `choice` applies to every file. If `paths` is empty, the plans use random clusters.
+sim::Result<PlanSource, LoadError> plan_source(const std::vector<std::string>& paths,
+                                               const PlanChoice& choice) {
+    if (paths.empty()) {
+        TRY(draw_chosen(choice));
+        return swarm_source(choice);
+    }
+    const auto files = std::make_shared<std::vector<HuntedFile>>();
+    for (const std::string& path : paths) {
+        auto file = TRY(read_hunted(path, choice));
+        const auto plan = TRY(with_bug(plan_with_seed(file, 1), choice.bug));
+        if (plan.app) return sim::Failure(needs_command(path));
+        files->push_back(std::move(file));
+    }
+    const auto plan_for = [files, bug = choice.bug](std::uint64_t seed) {
+        Plan plan = plan_with_seed((*files)[seed % files->size()], seed);
+        if (bug) plan.cluster.bug = bug;
+        return plan;
+    };
+    const auto reproduce = [files, choice](std::uint64_t seed) {
+        const HuntedFile& file = (*files)[seed % files->size()];
+        PlanChoice of_run = choice;
+        of_run.path = file.path;
+        of_run.settings = settings_for(file, seed);
+        return command_for(of_run, seed);
+    };
+    const auto file_of = [paths](std::uint64_t seed) { return paths[seed % paths.size()]; };
+    return PlanSource{plan_for, reproduce, file_of};
+}
+
+/// Returns a source of plans for the sessions of an application. Every plan has `app`. If `paths`
+/// is empty, the plans use the default cluster of `assize serve`.
+/// Fails: the error is kUsage if there are several paths, or if the path asks for random clusters
+/// (kSwarmPath).
+sim::Result<PlanSource, LoadError> application_source(const std::vector<std::string>& paths,
+                                                      const PlanChoice& choice) {
+    const std::string path = paths.empty() ? "" : paths.front();
+    if (paths.size() > 1 || path == kSwarmPath) {
+        return sim::Failure(bad_usage("with COMMAND, a hunt takes one scenario or plan, or none"));
+    }
+    const auto load = [path, choice](std::uint64_t seed) {
+        Secrets unused;
+        PlanChoice of_session = choice;
+        of_session.path = path;
+        of_session.seed = seed;
+        return load_served_plan(of_session, {}, unused);
+    };
+    const Plan first = TRY(load(1));
+    const auto plan_for = [load, first](std::uint64_t seed) {
+        // Fall back to the plan that was loaded first, in case the file was deleted during the
+        // hunt.
+        Plan plan = load(seed).value_or(first);
+        plan.seed = seed;
+        if (plan.app) return plan;
+        // The application replaces the simulated clients, as in `assize serve`.
+        plan.producers.clear();
+        plan.consumers.clear();
+        plan.pipelines.clear();
+        plan.app = AppPlan{.until = AppUntil::kExit};
+        return plan;
+    };
+    return PlanSource{
+        .plan = plan_for, .reproduce = {}, .file = [path](std::uint64_t) { return path; }};
+}
+
+/// A hunt without --runs and --budget ends after this time.
+constexpr std::int64_t kDefaultBudgetSeconds = 300;
+
+/// Sessions spend most of their time waiting, so many of them can share one core. SessionPool
+/// starts fewer if they need too much processor time or memory.
+constexpr std::int64_t kSessionsOfCore = 20;
+constexpr std::int64_t kSessionsUsual = 64;
+
+/// Returns the git revision of the working directory. Outside a repository, returns the revision
+/// from which this program was built.
+std::string revision_here() {
+    const auto git = os::run_and_capture({"git", "rev-parse", "HEAD"}, os::StandardError::kDropped);
+    const bool is_known = git && git->exit_status == 0 && !git->standard_output.empty();
+    return is_known ? git->standard_output : std::string(build_info().git_revision);
+}
+
+std::uint64_t seed_of_revision(const std::string& revision) {
+    sim::RunningHash hash;
+    hash.add(std::string_view(revision));
+    // Shorten the 64-bit hash to 40 bits, so that the seed has at most ten hex digits.
+    return hash.value() >> 24U;
+}
+
+/// Parses an option into `into`. Returns an error unless the text is a number of at least `least`.
+/// Does nothing if the text is empty.
+template <class Number>
+std::optional<LoadError> take_number(std::string_view option, const std::string& text,
+                                     std::uint64_t least, Number& into) {
+    if (text.empty()) return std::nullopt;
+    constexpr std::uint64_t kMost = 1'000'000'000'000;
+    const auto number = parse_seed(text);
+    if (!number || *number < least || *number > kMost) {
+        return bad_usage(fmt::format("{} is '{}'; it is a number from {}", option, text, least));
+    }
+    into = static_cast<std::int64_t>(*number);
+    return std::nullopt;
+}
+
+std::optional<LoadError> take_seed(const std::string& text, std::uint64_t& seed) {
+    if (text == "commit") {
+        seed = seed_of_revision(revision_here());
+    } else if (const auto number = parse_seed(text)) {
+        seed = *number;
+    } else if (text.empty()) {
+        seed = os::seed_of_now();
+    } else {
+        return bad_usage(fmt::format(
+            "--seed is '{}'; it is 'commit' or a number of at most 64 bits, such as 42 or 0x2a",
+            text));
+    }
+    return std::nullopt;
+}
+
+std::optional<LoadError> take_budget(const HuntSettings& settings, HuntLimits& limits) {
+    if (settings.budget.empty()) {
+        if (!limits.runs) limits.budget_seconds = kDefaultBudgetSeconds;
+        return std::nullopt;
+    }
+    const auto budget = format::read_duration(settings.budget);
+    if (!budget || *budget < sim::Duration::seconds(1)) {
+        return bad_usage(fmt::format("--budget is '{}'; it is a duration such as 90s, 5m or 1h",
+                                     settings.budget));
+    }
+    limits.budget_seconds = *budget / sim::Duration::seconds(1);
+    return std::nullopt;
+}
+
+std::optional<LoadError> take_shard(const std::string& text, Shard& shard) {
+    const auto given = text.empty() ? shard_of_environment() : parse_shard(text);
+    if (given) shard = *given;
+    if (given || text.empty()) return std::nullopt;
+    return bad_usage(fmt::format("--shard is '{}'; it is a part such as 2/4", text));
+}
+
+std::string command_without_limits(const HuntSettings& settings, std::uint64_t seed) {
+    std::string command = "assize hunt";
+    for (const std::string& path : settings.paths) command += " " + reports::for_shell(path);
+    command += " --seed " + seed_text(seed);
+    command += set_options({.path = settings.paths.empty() ? kSwarmPath : settings.paths.front(),
+                            .settings = settings.settings});
+    if (settings.broker_config)
+        command += " --broker-config " + reports::for_shell(*settings.broker_config);
+    if (!settings.bug.empty()) command += " --bug " + settings.bug;
+    if (settings.on) command += " --on " + reports::for_shell(*settings.on);
+    if (settings.clients) command += " --clients " + reports::for_shell(*settings.clients);
+    if (settings.compare) command += " --compare";
+    if (settings.screen != HuntSettings::kUsualScreen)
+        command += fmt::format(" --screen {}", settings.screen);
+    if (!settings.speed.empty()) command += " --speed " + reports::for_shell(settings.speed);
+    if (settings.virtual_time) command += " --virtual-time";
+    // When hunting in a real application, include --budget in the command. The budget determines
+    // the durations of the faults, so the same seed with another budget gives different plans.
+    if (!settings.command.empty() && !settings.budget.empty())
+        command += " --budget " + reports::for_shell(settings.budget);
+    return command + policy_options(settings.caveats, settings.strict) +
+           given_permission_options() + application_words(settings);
+}
+
+/// Removes the plans that do not apply to this hunt from `options.corpus`. A plan does not apply if
+/// it is for another application. It also does not apply if it needs --strict, --deny or a planted
+/// bug, and this hunt does not use that option. Prints an error for each plan that can no longer be
+/// read.
+void select_from_corpus(const HuntSettings& settings, HuntOptions& options) {
+    std::set<std::optional<model::PlantedBug>> bugs{std::nullopt};
+    std::set<std::string> expected_to_hold;
+    for (std::uint64_t seed = 0; seed <= settings.paths.size(); ++seed) {
+        const Plan plan = options.source.plan(seed);
+        bugs.insert(plan.cluster.bug);
+        for (const auto& [property, status] : plan.expect) {
+            if (status == checkers::Status::kHeld) expected_to_hold.insert(property);
+        }
+    }
+    for (const CorpusEntry& corpus_entry : options.corpus) {
+        if (!corpus_entry.error.empty()) print_error_lines(ExitCode::kBadInput, corpus_entry.error);
+    }
+    const Plan own = options.source.plan(0);
+    std::erase_if(options.corpus, [&](const CorpusEntry& corpus_entry) {
+        const Plan& kept = corpus_entry.plan;
+        const bool is_of_same =
+            kept.app && kept.scenario == own.scenario && kept.title == own.title;
+        if (settings.command.empty() ? kept.app.has_value() : !is_of_same) return true;
+        if (corpus_entry.limits().compares && !settings.compare) return true;
+        if (!bugs.contains(corpus_entry.plan.cluster.bug)) return true;
+        if (expected_to_hold.contains(corpus_entry.failure.property)) return false;
+        const std::string& caveat = corpus_entry.failure.caveat;
+        if (caveat.empty()) return corpus_entry.judged() == Judged::kAll && !settings.strict;
+        return options.of_run.caveats.choice_for(caveat) == checkers::CaveatChoice::kAllowed;
+    });
+}
+
+/// Reads the plans in the scenario library that reproduce failures whose cause is still unknown.
+/// Stores their names in `options.open_plans`.
+std::optional<LoadError> take_open_plans(const PlanChoice& choice, HuntOptions& options) {
+    if (library_folder().empty()) return std::nullopt;
+    const auto plans = read_corpus((library_folder() / kOpenSubject).string());
+    if (!plans) return bad_input(plans.error());
+    for (const CorpusEntry& each : *plans) {
+        // Skip a plan whose planted bug (--bug) differs from the bug of this hunt, because two
+        // different bugs can produce the same failure signature.
+        if (each.plan.cluster.bug != choice.bug) continue;
+        options.open_plans.emplace(each.failure.signature, std::filesystem::path(each.path).stem());
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<LoadError> take_limits(const HuntSettings& settings, HuntOptions& options) {
+    HuntLimits& limits = options.limits;
+    std::int64_t workers = os::number_of_cores();
+    // Sessions in real time mostly wait, so several of them can share a core.
+    if (!settings.command.empty() && !settings.virtual_time)
+        workers = std::min(workers * kSessionsOfCore, kSessionsUsual);
+    if (auto wrong = take_number("--runs", settings.runs, 0, limits.runs)) return wrong;
+    if (auto wrong = take_number("--max-fail", settings.max_fail, 1, limits.kinds)) return wrong;
+    if (auto wrong = take_number("-j", settings.workers, 1, workers)) return wrong;
+    if (workers > os::kWorkersMost) {
+        return bad_usage(fmt::format("-j is {}; it is at most {}", workers, os::kWorkersMost));
+    }
+    options.workers = static_cast<int>(workers);
+    if (auto wrong = take_budget(settings, limits)) return wrong;
+    if (auto wrong = take_shard(settings.shard, options.shard)) return wrong;
+    return take_seed(settings.seed, options.seed);
+}
+
+std::string application_words(const HuntSettings& settings) {
+    std::string words = settings.command.empty() ? "" : " --";
+    for (const std::string& each : settings.command) words += " " + reports::for_shell(each);
+    return words;
+}
+
+std::filesystem::path HuntSettings::folder(const Shard& part) const {
+    if (!out.empty()) return out;
+    const std::string name = is_real() ? "out/hunt-real" : "out/hunt";
+    return part.count == 1 ? name : name + "-" + to_string(part);
+}
+
+std::function<std::string(std::uint64_t seed)> hunts_of_one_run(const HuntOptions& options) {
+    return [command = options.command, first = options.seed](std::uint64_t seed) {
+        const std::string option = " --seed " + seed_text(first);
+        return std::string(command).replace(command.find(option), option.size(),
+                                            " --seed " + seed_text(seed) + " --runs 1");
+    };
+}
+
+sim::Result<HuntOptions, LoadError> hunt_options(const HuntSettings& settings) {
+    HuntOptions options;
+    PlanChoice choice{.path = kSwarmPath,
+                      .settings = settings.settings,
+                      .broker_config = settings.broker_config,
+                      .caveats = settings.caveats,
+                      .strict = settings.strict};
+    if (auto wrong = take_limits(settings, options)) return sim::Failure(std::move(*wrong));
+    if (!settings.bug.empty()) choice.bug = TRY(parse_bug(settings.bug).map_error(bad_usage));
+
+    options.source = TRY(settings.command.empty() ? plan_source(settings.paths, choice)
+                                                  : application_source(settings.paths, choice));
+    options.command = command_without_limits(settings, options.seed);
+    options.git = build_info().git_revision;
+    if (!settings.no_shrink) options.shrink = shrink;
+    options.of_run.judged = Judged::kAsRun;
+    options.of_run.strict = settings.strict;
+    options.of_run.caveats = settings.caveats;
+    options.of_run.caveats.allows_all = !settings.strict;
+    if (auto wrong = take_open_plans(choice, options)) return sim::Failure(std::move(*wrong));
+
+    const std::string corpus = settings.corpus.empty()
+                                   ? (settings.folder(options.shard) / "corpus").string()
+                                   : settings.corpus;
+    options.corpus = TRY(read_corpus(corpus).map_error(bad_input));
+    select_from_corpus(settings, options);
+    options.keep_in = settings.new_to.empty() ? corpus : settings.new_to;
+    return options;
+}
+
+}  // namespace assize::scenarios

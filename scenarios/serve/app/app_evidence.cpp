@@ -1,0 +1,220 @@
+#include "scenarios/serve/app/app_evidence.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "checkers/app/app_verdict.h"
+#include "model/metadata/topic_name.h"
+#include "scenarios/plan/records/send_stream.h"
+#include "scenarios/serve/app/record_identity.h"
+#include "sim/numbers.h"
+#include "sim/simulation.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// Removes the last word and the space before it from `text`. Returns the word.
+std::string_view take_last_word(std::string_view& text) {
+    const std::size_t space = text.rfind(' ');
+    const std::string_view word = text.substr(space + 1);
+    text = text.substr(0, space == text.npos ? 0 : space);
+    return word;
+}
+
+std::string identity_in_words(const IdentityPlan& plan) {
+    using enum IdentityPlan::Part;
+    if (plan.part == kHeader) return "header " + plan.name;
+    if (plan.part == kJson) return "JSON field " + plan.name;
+    return plan.part == kKey ? "key" : "value";
+}
+
+std::string target_of(const DeliveryPlan& delivery) {
+    return delivery.group ? *delivery.group + " " + *delivery.from
+                          : fmt::format("{}", fmt::join(delivery.to, checkers::app::Delivery::kOr));
+}
+
+/// Finds the records that the producer's plan contains, but that the producer never started to
+/// send. Adds their topics to `topics`.
+void add_partly_fed(const ProducerPlan& producer, const checkers::state::Sends& sends,
+                    std::set<std::string>& topics) {
+    using checkers::state::kNoNumber;
+    SendStream rest(producer);
+    if (const std::uint32_t number = sends.find_producer(producer.name); number != kNoNumber) {
+        for (const checkers::state::Send& send : sends.of(number)) {
+            if (send.repeats == kNoNumber && rest.peek()) rest.pop();
+        }
+    }
+    for (; rest.peek(); rest.pop()) {
+        topics.insert(rest.peek()->topic);
+        // If the sends are generated (see SendRule), they all go to the same topic. Stop after the
+        // first send, because there can be very many.
+        if (producer.rule) break;
+    }
+}
+
+}  // namespace
+
+AppEvidence::AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim::Process& process)
+    : plan_(plan.app),
+      feed_(plan.producers),
+      process_(process),
+      history_(process.simulation().trace()) {
+    for (const auto& each : setup.producers) simulated_producers_.insert(each.name);
+    for (const auto& each : setup.consumers) {
+        setup_.simulated_consumers.insert(each.name);
+        if (each.membership) setup_.simulated_groups.insert(each.membership->group);
+    }
+    router_.add(history_);
+    router_.add(history_.protocol);
+    process.simulation().trace().subscribe(*this);
+    if (!plan_) return;
+    for (const auto& [topic, part] : plan_->identity)
+        setup_.identities[topic] = identity_in_words(part);
+    setup_.start_offsets = plan_->offsets;
+    for (const DeliveryPlan& each : plan_->deliveries) {
+        using enum checkers::app::Delivery::Order;
+        results_.try_emplace(target_of(each));
+        setup_.deliveries.push_back(
+            {.from = each.from.value_or(""),
+             .to = each.group ? "" : target_of(each),
+             .group = each.group.value_or(""),
+             .at_least_once = each.guarantee != DeliveryGuarantee::kAtMostOnce,
+             .at_most_once = each.guarantee != DeliveryGuarantee::kAtLeastOnce,
+             .order = !each.order                         ? kNone
+                      : each.order == DeliveryOrder::kKey ? kKey
+                                                          : kPartition});
+    }
+}
+
+void AppEvidence::check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const {
+    checkers::app::AppSetup setup = setup_;
+    for (const ProducerPlan& each : feed_) {
+        if (plan_) add_partly_fed(each, checked.run_state().ledger().sends(), setup.partly_fed);
+    }
+    checkers::app::check_application(setup, history_, checked, outside);
+}
+
+std::int64_t AppEvidence::results_of(const DeliveryPlan& delivery) const {
+    return results_.at(target_of(delivery)).size();
+}
+
+void AppEvidence::note_result(const std::string& target, std::string_view result) {
+    if (const auto found = results_.find(target); found != results_.end()) found->second.of(result);
+}
+
+// --- Identities.
+
+void AppEvidence::on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view) {
+    const IdentityPlan* plan = identity_plan_of(batch.partition.topic);
+    if (!plan || batch.attempts > 1) return;
+    const auto records = view.records();
+    for (std::size_t i = 0; i < records->size(); ++i) {
+        auto identity = identity_in((*records)[i], *plan);
+        for (const DeliveryPlan& each : plan_->deliveries) {
+            if (identity && std::ranges::count(each.to, batch.partition.topic) > 0)
+                note_result(target_of(each), *identity);
+        }
+        identify(fmt::format("{}/{}", batch.producer, batch.sends[i]), std::move(identity));
+    }
+}
+
+void AppEvidence::on_final_read(const std::string& topic, std::string_view send,
+                                const model::wire::Record& record) {
+    const bool is_simulated = simulated_producers_.contains(send.substr(0, send.rfind('/')));
+    if (const IdentityPlan* plan = identity_plan_of(topic)) {
+        if (is_simulated) identify(send, identity_in(record, *plan));
+    } else if (!is_simulated && !history_.accepted().empty()) {
+        // The scenario does not say whether the accepted IDs are in the key or in the value, so try
+        // both.
+        auto value = identity_in(record, {IdentityPlan::Part::kValue});
+        auto key = identity_in(record, {IdentityPlan::Part::kKey});
+        const bool is_key =
+            key && history_.was_accepted(*key) && !(value && history_.was_accepted(*value));
+        identify(send, is_key ? std::move(key) : std::move(value));
+    }
+}
+
+const IdentityPlan* AppEvidence::identity_plan_of(const std::string& topic) const {
+    return plan_ && plan_->identity.contains(topic) ? &plan_->identity.at(topic) : nullptr;
+}
+
+void AppEvidence::identify(std::string_view send, std::optional<std::string> identity) {
+    process_.simulation().emit(model::RecordIdentified{send, std::move(identity)},
+                               {.changed = sim::Changed::kNo});
+}
+
+// --- The report.
+
+void AppEvidence::on_report(const Input& input) {
+    std::int64_t number = input.socket;
+    const auto news = static_cast<ReportNews>(input.detail);
+    if (news == ReportNews::kTruncated)
+        on_damaged(number, "the file has become shorter; expected: it is opened for appending");
+    // Emit AppEnded only if the plan has no [app] table. If the plan has this table, the class
+    // Application emits the event.
+    if (news == ReportNews::kCommandSucceeded && !plan_) {
+        process_.simulation().emit(model::AppEnded{model::AppEnd::kExited, true},
+                                   {.changed = sim::Changed::kYes});
+    }
+    for (std::string_view rest = input.frame.text(); !rest.empty(); ++number) {
+        const std::size_t end = rest.find('\n');
+        std::string_view line = rest.substr(0, end);
+        rest.remove_prefix(end == rest.npos ? rest.size() : end + 1);
+        if (line.ends_with('\r')) line.remove_suffix(1);
+        if (line.empty()) continue;
+        const auto expected = end == rest.npos ? "a line feed at its end" : on_line(line);
+        if (!expected) continue;
+        on_damaged(number,
+                   fmt::format("expected {}, found \"{}\"", *expected, printable_identity(line)));
+    }
+}
+
+std::optional<std::string_view> AppEvidence::on_line(std::string_view line) {
+    const std::string_view verb = line.substr(0, line.find(' '));
+    std::string_view rest = line.substr(std::min(line.size(), verb.size() + 1));
+    if (verb == "accepted") {
+        if (rest.empty()) return "`accepted ID`";
+        const std::string identity = printable_identity(rest);
+        process_.incarnation().emit(model::AppAccepted{identity}, {.changed = sim::Changed::kYes});
+        return std::nullopt;
+    }
+    if (verb == "sending") {
+        if (rest.empty()) return "`sending ID`";
+        setup_.sending.emplace(printable_identity(rest), std::ssize(setup_.sending));
+        return std::nullopt;
+    }
+    if (verb != "processed")
+        return "`sending ID`, `accepted ID` or `processed GROUP TOPIC PARTITION OFFSET`";
+    // Parse from the end, because the name of a group can contain spaces.
+    const auto offset = sim::parse_number<std::int64_t>(take_last_word(rest)).value_or(-1);
+    const auto index = sim::parse_number<std::int32_t>(take_last_word(rest)).value_or(-1);
+    const std::string_view topic = take_last_word(rest);
+    const auto is_control = [](unsigned char each) { return each < ' ' || each == 0x7f; };
+    // A crash can leave half a line in the file, and the next line is then appended to that half.
+    // The last condition detects such a joined line.
+    if (offset < 0 || offset == INT64_MAX || index < 0 ||
+        !model::metadata::is_valid_topic_name(topic) || rest.empty() ||
+        std::ranges::any_of(rest, is_control) || rest.find("processed ") != rest.npos)
+        return "`processed GROUP TOPIC PARTITION OFFSET`";
+    const std::string partition = fmt::format("{}-{}", topic, index);
+    note_result(fmt::format("{} {}", rest, topic), line);
+    const sim::NameId name = process_.simulation().trace().intern(partition);
+    process_.incarnation().emit(
+        model::AppProcessed{rest, partition, offset},
+        {.changed = sim::Changed::kYes, .subjects = {{"records", name, offset, offset + 1}}});
+    return std::nullopt;
+}
+
+void AppEvidence::on_damaged(std::int64_t line, const std::string& why) {
+    constexpr std::size_t kNamedMost = 3;
+    process_.incarnation().emit(model::AppLineDamaged{line, why}, {.changed = sim::Changed::kNo});
+    if (errors_.size() == kNamedMost) return;
+    errors_.push_back({.what = fmt::format("ASSIZE_REPORT, line {}: {}", line, why),
+                       .kind = RunError::Kind::kDamagedReport});
+}
+
+}  // namespace assize::scenarios::serve

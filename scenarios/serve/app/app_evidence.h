@@ -1,0 +1,82 @@
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "checkers/app/app_history.h"
+#include "checkers/app/traffic.h"
+#include "checkers/check.h"
+#include "checkers/core/router.h"
+#include "model/wire/record_batch_view.h"
+#include "scenarios/plan/plan.h"
+#include "scenarios/run/run.h"
+#include "scenarios/serve/gateway/session_inputs.h"
+#include "scenarios/serve/recorder/record_names.h"
+#include "sim/process.h"
+
+namespace assize::scenarios::serve {
+
+/// Collects the evidence about a user's application. It turns the content of records and the lines
+/// of the application's report file into events, which checkers/app/ checks at the end. It emits
+/// nothing if the session has neither record identities nor a report.
+class AppEvidence final : public sim::TraceSubscriber {
+public:
+    /// The events for lines of the report are emitted by `process`.
+    /// Requires: `setup` has no real client yet. This object outlives the simulation, and `plan`
+    /// outlives the run's verdict.
+    AppEvidence(const Plan& plan, const checkers::RunConfig& setup, sim::Process& process);
+
+    /// Called when a real producer sends a batch. The cluster may lose or delete the batch later.
+    void on_sent(const ObservedBatch& batch, const model::wire::RecordBatchView& view);
+    /// Called for each record that Assize reads back from the cluster at the end of the run. `send`
+    /// is the name of the send that wrote the record.
+    void on_final_read(const std::string& topic, std::string_view send,
+                       const model::wire::Record& record);
+    /// Handles a change of the report file.
+    /// Requires: `input.kind` is kReport.
+    void on_report(const Input& input);
+
+    void on_event(const sim::Event& event) override { router_.on_event(event); }
+    bool takes_run(const sim::Event&) override { return true; }
+
+    /// Returns the number of distinct results that the application has produced so far for
+    /// `delivery`. A result is a record in an output topic, or a line in the application's report
+    /// file.
+    std::int64_t results_of(const DeliveryPlan& delivery) const;
+    std::int64_t accepted() const { return std::ssize(history_.accepted()); }
+    checkers::app::ProtocolHistory& protocol() { return history_.protocol; }
+
+    /// Checks the delivery guarantees of the application.
+    void check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const;
+    /// Returns errors for the first few malformed lines of the report.
+    const std::vector<RunError>& errors() const { return errors_; }
+
+private:
+    /// Handles one line of the report. If the line is malformed, returns the expected format.
+    std::optional<std::string_view> on_line(std::string_view line);
+    void on_damaged(std::int64_t line, const std::string& why);
+    const IdentityPlan* identity_plan_of(const std::string& topic) const;
+    void note_result(const std::string& target, std::string_view result);
+    void identify(std::string_view send, std::optional<std::string> identity);
+
+    const std::optional<AppPlan>& plan_;
+    const std::vector<ProducerPlan>& feed_;
+    sim::Process& process_;
+    checkers::app::AppSetup setup_;
+    std::set<std::string, std::less<>> simulated_producers_;
+    checkers::app::AppHistory history_;
+    checkers::Router router_;
+    std::vector<RunError> errors_;
+    /// The distinct results that the application has produced, for each delivery guarantee. If the
+    /// results are records in an output topic, the key is Delivery::to, and the value holds the
+    /// records' identities. If the results are lines of the report, the key is "GROUP TOPIC".
+    std::map<std::string, checkers::state::Names> results_;
+};
+
+}  // namespace assize::scenarios::serve

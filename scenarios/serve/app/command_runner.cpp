@@ -1,0 +1,33 @@
+#include "scenarios/serve/app/command_runner.h"
+
+#include "sim/native/os/process_table.h"
+
+namespace assize::scenarios::serve {
+
+sim::Result<void, std::string> RealTimeRunner::start(std::uint8_t copy) {
+    // This waits until the previous child has exited, because it may still hold a lock or a port.
+    children_.erase(copy);
+    return children_[copy].start(setup_.words,
+                                 {.output = setup_.output,
+                                  .environment = {{"ASSIZE_COPY", std::to_string(copy)},
+                                                  {"ASSIZE_REPORT", setup_.report.string()},
+                                                  {"ASSIZE_APP_DIR", setup_.folder.string()}}});
+}
+
+std::uint8_t RealTimeRunner::copy_at(int descriptor) {
+    const auto socket = os::peer_socket_of(descriptor);
+    if (!socket) return 0;
+    for (const auto& [copy, process] : last_clients_) {
+        if (os::has_socket(process, *socket)) return copy;
+    }
+    for (const auto& [copy, child] : children_) {
+        for (const pid_t process : child.processes()) {
+            if (!os::has_socket(process, *socket)) continue;
+            last_clients_[copy] = process;
+            return copy;
+        }
+    }
+    return 0;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,72 @@
+#include "scenarios/serve/app/record_identity.h"
+
+#include <fmt/format.h>
+#include <simdjson.h>
+
+#include <cstddef>
+
+#include "sim/running_hash.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+std::optional<std::string> json_field_in(std::string_view text, std::string_view path) {
+    using simdjson::ondemand::json_type;
+    std::string pointer = "/";  // A JSON pointer (RFC 6901).
+    for (const char each : path)
+        pointer += each == '.'   ? "/"
+                   : each == '/' ? "~1"
+                   : each == '~' ? "~0"
+                                 : std::string(1, each);
+    const simdjson::padded_string padded(text);
+    simdjson::ondemand::parser parser;
+    simdjson::ondemand::document document;
+    simdjson::ondemand::value field;
+    json_type type{};
+    if (parser.iterate(padded).get(document) || document.at_pointer(pointer).get(field) ||
+        field.type().get(type))
+        return std::nullopt;
+    if (type == json_type::number || type == json_type::boolean) {
+        const std::string_view token = field.raw_json_token();
+        return printable_identity(token.substr(0, token.find_first_of(" \t\r\n")));
+    }
+    std::string_view string;
+    if (field.get_string().get(string)) return std::nullopt;
+    return printable_identity(string);
+}
+
+}  // namespace
+
+std::string printable_identity(std::string_view bytes) {
+    constexpr std::size_t kColumnsMost = 64;
+    constexpr std::size_t kColumnsBeforeHash = 24;
+    std::string text;
+    for (const char each : bytes.substr(0, kColumnsMost + 1)) {
+        if (each >= ' ' && each <= '~' && each != '\\') {
+            text += each;
+        } else {
+            text += fmt::format("\\x{:02x}", static_cast<unsigned char>(each));
+        }
+    }
+    if (text.size() <= kColumnsMost) return text;
+    return fmt::format("{}...#{:016x}", text.substr(0, kColumnsBeforeHash),
+                       sim::hash_with_seed(bytes, 0));
+}
+
+std::optional<std::string> identity_in(const model::wire::Record& record,
+                                       const IdentityPlan& plan) {
+    using enum IdentityPlan::Part;
+    std::optional<model::wire::Bytes> part = plan.part == kKey ? record.key : record.value;
+    if (plan.part == kHeader) {
+        part.reset();
+        for (const model::wire::RecordHeader& each : record.headers) {
+            if (each.key == plan.name) part = each.value;
+        }
+    }
+    if (!part) return std::nullopt;
+    if (plan.part == kJson) return json_field_in(part->text(), plan.name);
+    return printable_identity(part->text());
+}
+
+}  // namespace assize::scenarios::serve

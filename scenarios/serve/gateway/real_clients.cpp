@@ -1,0 +1,331 @@
+#include "scenarios/serve/gateway/real_clients.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <functional>
+#include <utility>
+#include <vector>
+
+#include "model/facts.h"
+#include "model/metadata/topic_name.h"
+#include "model/zookeeper/jute.h"
+#include "scenarios/plan/format/fault_json.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/run/run.h"
+#include "scenarios/run/run_config.h"
+#include "scenarios/run/target/world.h"
+#include "scenarios/run/workloads/workloads.h"
+#include "scenarios/serve/app/app_watch.h"
+#include "scenarios/serve/app/record_identity.h"
+#include "scenarios/serve/gateway/background_work.h"
+#include "scenarios/serve/plan_with_listeners.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+constexpr sim::Duration kObserveEvery = sim::Duration::milliseconds(500);
+
+}  // namespace
+
+void RealClients::open(World& world, checkers::RunConfig& setup) {
+    world_ = &world;
+    setup_ = &setup;
+    setup.date_shift = header_.date_shift;
+    setup.has_real_clients = true;
+    if (!has_traffic(world.plan())) {
+        setup.producers.clear();
+        setup.consumers.clear();
+        setup.pipelines.clear();
+    }
+    began_ = world.simulation().now();
+
+    std::vector<ServedListener> listeners;
+    for (const std::string& name : world.brokers()) {
+        const model::ClusterConfig& cluster = world.plan().cluster;
+        const model::config::BrokerConfig config =
+            world.plan().on ? *model::config_of(cluster, *sim::find_by(cluster.nodes, name,
+                                                                       &model::NodeConfig::name))
+                            : world.model_cluster().config_of(name);
+        const auto external = external_listener(config);
+        INVARIANT(external.has_value(), "each served broker has an external listener");
+        listeners.push_back(
+            {.broker = config.node_id,
+             .address = {world.host(name).id(), external->port},
+             .request_bytes_max = static_cast<std::size_t>(config.socket_request_max_bytes)});
+        if (uses_tls(external->security.protocol)) {
+            listeners.back().tls_issuers = config.credentials->trusted_issuers;
+        }
+    }
+    for (const sim::Address& address : world.cluster().zookeeper_addresses()) {
+        listeners.push_back({std::nullopt, address, model::zookeeper::kFrameBytesMax});
+    }
+    TopicNames names;
+    if (const auto* image = world.cluster().image()) {
+        for (const auto& [name, id] : image->topics.ids_by_name()) names.add(to_string(id), name);
+    }
+    sim::Process& process = world.add_external_clients(*this);
+    recorder_ = std::make_unique<Recorder>(process.host(), setup, std::move(names), list_);
+    if (world.plan().on) recorder_->infer_appends();
+    evidence_ = std::make_unique<AppEvidence>(world.plan(), setup, process);
+    recorder_->on_batch(std::bind_front(&AppEvidence::on_sent, evidence_.get()));
+    recorder_->inform(evidence_->protocol());
+    gateway_ = std::make_unique<Gateway>(world, process, std::move(listeners), *recorder_);
+    world.simulation().trace().subscribe(*this);
+    if (!world.plan().app) return;
+    for (const auto& each : world.plan().app->offsets)
+        recorder_->activity().add_group(each.first, began_);
+}
+
+void RealClients::begin(FaultDriver& faults) {
+    faults_ = &faults;
+    began_ = world_->simulation().now();
+    if (header_.background_work_takes_time) let_background_work_take_time(*world_);
+    gateway_->on_command([this](const Input& command) { obey(command); });
+    if (world_->plan().app)
+        application_ = std::make_unique<Application>(*world_, faults, *gateway_);
+    note_topics();
+    source_.on_ready(*gateway_);
+}
+
+void RealClients::run_until(sim::Instant limit) {
+    // No real client exists before begin(), so the simulation need not wait for real time.
+    if (!faults_) return world_->cluster().run_until(limit);
+    // First run the events that the runner has scheduled for this instant, because inputs must come
+    // after them.
+    gateway_->advance(world_->simulation().now());
+    source_.run_until(*gateway_, limit);
+    // A live source can return before `limit`, but a replay never does. Do the remaining work only
+    // at `limit`, so that it happens at the same times in both cases.
+    if (world_->simulation().now() < limit) return;
+    if (world_->plan().on) world_->cluster().run_until(limit);
+    ended_ = limit;
+    note_topics();
+    if (limit - observed_at_ >= kObserveEvery || !is_open()) {
+        observed_at_ = limit;
+        recorder_->activity().observe(*world_);
+        if (world_->plan().on) note_polled_settings();
+    }
+    if (!is_open()) recorder_->activity().finish();
+    if (is_open()) return faults_->tend_session();
+    last_faults_ = faults();
+    faults_ = nullptr;
+}
+
+void RealClients::close() {
+    source_.on_end();
+    // Save the status of the faults, because the fault driver does not outlive the run. The status
+    // is normally saved when the session ends, but a limit can end the run before that.
+    last_faults_ = faults();
+    faults_ = nullptr;
+}
+
+// --- The application.
+
+bool RealClients::has_fed_all() const {
+    return workloads_ && workloads_->sends_have_ended();
+}
+
+// --- Faults.
+
+/// Applies an input that concerns faults, the application or the stopping of clients. An invalid
+/// input is ignored. Such an input can only come from a damaged recording, because a live session
+/// records only valid inputs.
+void RealClients::obey(const Input& command) {
+    if (command.kind == Input::Kind::kStop) {
+        using enum ClientProgress::Command;
+        recorder_->activity().observe(*world_);
+        return recorder_->activity().progress().stop(command.at,
+                                                     sim::Duration::milliseconds(command.socket),
+                                                     command.detail == 1 ? kRuns : kNone);
+    }
+    if (command.kind == Input::Kind::kAppExit || command.kind == Input::Kind::kAppEnd) {
+        if (application_) application_->apply(command);
+        if (!application_ || !application_->end()) return;
+        if (application_->end()->reason != model::AppEnd::kNoProgress) return;
+        return recorder_->activity().progress().give_up(lack_of_app(*this));
+    }
+    if (command.kind == Input::Kind::kReport) {
+        if (!command.frame.empty()) recorder_->activity().progress().on_progress(command.at);
+        return evidence_->on_report(command);
+    }
+    if (command.kind == Input::Kind::kHeal) return faults_->end_all();
+    if (command.kind == Input::Kind::kEndFault) {
+        if (command.socket < faults_->size()) faults_->withdraw(command.socket);
+        return;
+    }
+    auto fault = read_fault_text(command.frame.text(), scenario_for_faults());
+    if (fault) faults_->add(std::move(*fault));
+}
+
+Scenario RealClients::scenario_for_faults() const {
+    Scenario scenario = as_scenario(world_->plan());
+    scenario.real_clients = RealClientsRole::kInstead;
+    scenario.phases.faults = sim::Duration::max();
+    scenario.topics.clear();
+    for (const auto& [name, topic] : topics_) {
+        if (!is_checked_topic(name)) continue;
+        scenario.topics.push_back({.name = name,
+                                   .partitions = topic.partitions,
+                                   .replication_factor = topic.replication_factor});
+    }
+    return scenario;
+}
+
+std::vector<FaultStatus> RealClients::faults() const {
+    if (!faults_) return last_faults_;
+    std::vector<FaultStatus> all;
+    for (std::size_t i = 0; i < faults_->size(); ++i) all.push_back(faults_->status(i));
+    return all;
+}
+
+// --- Records, topics and names of real clients.
+
+void RealClients::on_consume(const model::TopicPartition& partition,
+                             std::vector<model::wire::Record>& records) const {
+    for (model::wire::Record& record : records) {
+        model::wire::Record label = labelled(partition, record);
+        record.key = std::move(label.key);
+        record.value = std::move(label.value);
+        record.headers = std::move(label.headers);
+    }
+}
+
+void RealClients::on_event(const sim::Event& event) {
+    if (const auto* group = event.as<model::GroupStateChanged>()) {
+        state_topics_.emplace(group->group, model::metadata::kOffsetsTopic);
+    } else if (const auto* transaction = event.as<model::TransactionStateChanged>()) {
+        state_topics_.emplace(transaction->transactional_id, model::metadata::kTransactionsTopic);
+    }
+}
+
+std::string_view RealClients::state_topic_of(std::string_view name) const {
+    const auto found = state_topics_.find(name);
+    return found == state_topics_.end() ? std::string_view() : found->second;
+}
+
+const TopicPlan* RealClients::topic_as_created(const std::string& name) const {
+    const auto found = topics_.find(name);
+    return found == topics_.end() ? nullptr : &found->second;
+}
+
+/// Adds the topics and partitions that clients have created to the setup of the checkers.
+void RealClients::note_topics() {
+    const auto* image = world_->cluster().image();
+    if (!image || (image->end_offset() == metadata_end_ && !world_->plan().on)) return;
+    metadata_end_ = image->end_offset();
+    for (const auto& [name, id] : image->topics.ids_by_name()) {
+        const auto& partitions = image->topics.find(id)->partitions;
+        if (partitions.empty()) continue;
+        const auto [entry, is_new] = topics_.try_emplace(name, TopicPlan{.name = name});
+        TopicPlan& topic = entry->second;
+        if (!is_new && topic.partitions >= std::ssize(partitions)) continue;
+        topic.partitions = static_cast<std::int32_t>(partitions.size());
+        for (std::size_t i = topic.assignment.size(); i < partitions.size(); ++i) {
+            topic.assignment.push_back(model::metadata::to_wire(partitions[i]->replicas));
+        }
+        if (is_new) {
+            topic.replication_factor = static_cast<std::int16_t>(partitions[0]->replicas.size());
+            topic.config = image->configs_of({model::metadata::ConfigResourceType::kTopic, name});
+        }
+        const auto known = std::ranges::find(setup_->topics, name, &checkers::TopicSetup::name);
+        if (known == setup_->topics.end()) {
+            setup_->topics.push_back(setup_of_topic(world_->plan(), topic));
+        } else {
+            known->partitions = std::max(known->partitions, topic.partitions);
+        }
+    }
+}
+
+/// Gives the checkers the settings of the clients' topics, which real nodes report later.
+void RealClients::note_polled_settings() {
+    for (const monitor::TopicStatus& each : recorder_->activity().cluster(*world_).status.topics) {
+        const auto topic = topics_.find(each.name);
+        if (topic == topics_.end() || each.settings.empty() || !topic->second.config.empty())
+            continue;
+        topic->second.config = each.settings;
+        if (sim::find_by(world_->plan().topics, each.name, &TopicPlan::name)) continue;
+        *std::ranges::find(setup_->topics, each.name, &checkers::TopicSetup::name) =
+            setup_of_topic(world_->plan(), topic->second);
+    }
+}
+
+std::optional<std::string> RealClients::address_of(const std::string& node) const {
+    if (!world_) return std::nullopt;
+    auto port = header_.ports.begin();
+    for (const auto* servers : {&world_->brokers(), &world_->zookeepers()}) {
+        for (const std::string& name : *servers) {
+            if (name == node) return host_and_port(header_.host, *port);
+            ++port;
+        }
+    }
+    return std::nullopt;
+}
+
+void RealClients::check_requests(checkers::OutsideEvidence& outside) const {
+    if (gateway_) outside.findings.push_back(rejected().findings());
+}
+
+void RealClients::check(checkers::CheckerSet& checked, checkers::OutsideEvidence& outside) const {
+    if (!gateway_) return;
+    add_activity(outside);
+    evidence_->check(checked, outside);
+    outside.party_for = [this, party_for = outside.party_for](const auto& property) {
+        checkers::Responsibility found = party_for(property);
+        if (found.party != checkers::Party::kCluster)
+            found.library = recorder_->processes().library_of(found.client, header_.library);
+        return found;
+    };
+}
+
+void RealClients::add_activity(checkers::OutsideEvidence& outside) const {
+    const auto promise =
+        world_->plan().app ? checkers::Promise::kPromised : checkers::Promise::kNone;
+    recorder_->activity().add_to(outside, promise, setup_->cluster.transaction_max_timeout);
+    outside.clients->began = began_;
+    outside.clients->ended = ended();
+    outside.clients->ids = recorder_->processes().changed_ids();
+    const bool limits_waits = std::ranges::any_of(setup_->limits, [](const auto& each) {
+        return each.measure != checkers::Measure::kRebalances;
+    });
+    for (const std::string& topic : recorder_->activity().needed_topics()) {
+        if (!limits_waits || !is_checked_topic(topic) || setup_->topic(topic)) continue;
+        outside.unknowns.push_back(
+            fmt::format("a client asked for the topic {}, which never existed, and the limits do "
+                        "not cover its wait",
+                        printable_identity(topic)));
+    }
+    if (!world_->plan().on) return;
+    // These accounts follow the events of the coordinators, which real nodes do not emit.
+    outside.clients->groups.clear();
+    outside.clients->transactions.clear();
+    outside.missing_checks.push_back(
+        {"whether a group committed past its last fetch, or a transaction was stuck, because the "
+         "nodes are real"});
+}
+
+void RealClients::report(RunResult& result) const {
+    result.served = true;
+    if (!gateway_) return;
+    for (const FaultStatus& fault : faults()) {
+        if (fault.is_added) result.steered.push_back(name_of(fault.plan.action));
+    }
+    for (const ObservedProducer& producer : recorder_->producers()) {
+        result.stats.records_acked += producer.acknowledged();
+    }
+    for (const ObservedConsumer& consumer : recorder_->consumers()) {
+        result.stats.records_delivered += consumer.delivered();
+    }
+    result.errors.insert(result.errors.end(), evidence_->errors().begin(),
+                         evidence_->errors().end());
+    if (requests() == 0 && world_->plan().real_clients != RealClientsRole::kBeside)
+        result.notes.emplace_back("no client sent a request to a broker");
+    if (gateway_->dropped() == 0) return;
+    result.notes.push_back(
+        fmt::format("connections dropped: {}; the events client_dropped have the reasons",
+                    gateway_->dropped()));
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,132 @@
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "checkers/verdict_inputs.h"
+#include "model/wire/error_code.h"
+#include "model/wire/frame.h"
+#include "scenarios/serve/recorder/reading_account.h"
+#include "scenarios/serve/recorder/transaction_account.h"
+
+namespace assize::scenarios::serve {
+
+/// The parts of a request that ClientActivity needs again for its response.
+struct ActivityNote {
+    RequestOrigin origin = {};
+    std::int64_t number = 0;            // The position of this request among all requests.
+    std::string transactional_id = {};  // Empty if the request has no transactional id.
+    /// The producer epoch, if the request is an EndTxn that commits.
+    std::optional<std::int64_t> commits = {};
+};
+
+/// The result of a Produce request for one partition.
+struct ProducedBatch {
+    std::string partition;
+    model::wire::ErrorCode error = model::wire::ErrorCode::kNone;
+    std::int64_t records = 0;  // The number of records that were acknowledged for the first time.
+    bool is_idempotent = false;
+};
+
+/// The state of the cluster at one point of the trace.
+struct ClusterObservation {
+    monitor::ClusterStatus status;
+    bool is_whole;  // See RecoveryCheck::is_whole().
+    sim::EventId event;
+};
+
+/// Tracks what the requests of real clients reveal about their protocol steps, groups, transactions
+/// and progress. It needs no report from the application, and it emits no events.
+class ClientActivity {
+public:
+    /// Requires: `trace` outlives this object.
+    explicit ClientActivity(const sim::Trace& trace) : trace_(trace) {}
+
+    // --- These methods are called by the recorder.
+
+    /// Records a request. `body` must be positioned just after the header. For a Produce request,
+    /// the caller must set the transactional id in the returned note.
+    ActivityNote on_request(RequestOrigin origin, const model::wire::RequestHeader& header,
+                            model::wire::Reader body, sim::Instant now);
+    void on_response(const ActivityNote& note, const model::wire::RequestHeader& header,
+                     model::wire::Reader body, sim::Instant now);
+    void on_fetched(const ActivityNote& note, const std::vector<FetchedRange>& ranges,
+                    sim::Instant now);
+    void on_produced(const ActivityNote& note, const ProducedBatch& batch, sim::Instant now);
+    void on_event(const sim::Event& event);
+
+    // --- These methods are called by the session.
+
+    /// Returns the current state of the cluster. All callers at the same point of the trace share
+    /// one observation.
+    /// Requires: the caller is not a fiber.
+    const ClusterObservation& cluster(const World& world) const;
+    /// Starts to track a group before its first request, because the group already has offsets.
+    void add_group(const std::string& group, sim::Instant now) {
+        reading_.on_request({}, group, "", now);
+    }
+    /// Returns true if a client has sent a request that belongs to an offset commit.
+    bool has_tried_commit() const;
+    /// Passes the unfinished work of the clients and the health of the cluster to the progress
+    /// checker.
+    /// Requires: the caller is not a fiber.
+    void observe(const World& world);
+    /// Stops the tracking at the end of the session. Events after that point are not caused by the
+    /// clients.
+    void finish() { is_finished_ = true; }
+
+    ClientProgress& progress() { return progress_; }
+    const ClientProgress& progress() const { return progress_; }
+
+    const std::set<std::string>& needed_topics() const { return needed_; }
+    /// Returns the groups that a client has used.
+    std::set<std::string> groups_of(const RequestOrigin& origin) const {
+        return reading_.groups_of(origin);
+    }
+    /// Adds the summary of the clients, the findings of app.progress, and the related advice.
+    void add_to(checkers::OutsideEvidence& outside, checkers::Promise of_progress,
+                sim::Duration transaction_timeout_max) const;
+
+private:
+    struct Producer {
+        std::int64_t last_request = 0;
+        /// The expected retry, if the last request failed.
+        std::optional<UnfinishedWork> retry = {};
+    };
+    Moment moment(sim::Instant now) const { return {now, sim::EventId(trace_.size())}; }
+    void on_step(std::int32_t copy, model::wire::ApiKey api);
+    void note_needs(const model::wire::RequestHeader& header, model::wire::Reader body);
+    bool serves_needs(const monitor::ClusterStatus& status) const;
+    TransactionAccount* transactions_of(const ActivityNote& note);
+    checkers::ClientsSummary summary() const;
+
+    const sim::Trace& trace_;
+    ClientProgress progress_;
+    ReadingAccount reading_{progress_};
+    std::map<std::string, TransactionAccount, std::less<>> transactions_;
+    /// Keyed by the number of the application instance and the client's name.
+    std::map<std::pair<std::int32_t, std::string>, Producer> producers_;
+    bool is_finished_ = false;
+    mutable std::optional<ClusterObservation> cluster_;
+    /// The topics that clients have asked about, including the topics of their coordinators.
+    std::set<std::string> needed_;
+    bool needs_all_ = false;  // True if a client has asked for the metadata of all topics.
+
+    std::int64_t request_count_ = 0;
+    std::optional<sim::Instant> first_request_;
+    std::optional<sim::Instant> last_request_;
+    std::map<model::wire::ApiKey, std::int64_t> requests_;
+    std::map<model::wire::ApiKey, std::int64_t> steps_;
+    std::map<std::pair<model::wire::ApiKey, model::wire::ApiKey>, std::int64_t> pairs_;
+    std::map<std::int32_t, model::wire::ApiKey> last_step_;  // Keyed by application instance.
+    std::map<std::int32_t, sim::Instant> last_fetch_;        // Keyed by application instance.
+    std::set<std::string> read_;
+    std::set<std::string> written_;
+};
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,58 @@
+#include "scenarios/serve/recorder/missing_features.h"
+
+#include <array>
+#include <string_view>
+
+#include "model/wire/message.h"
+#include "model/wire/messages/alter_configs.h"
+#include "model/wire/messages/create_topics.h"
+#include "model/wire/messages/incremental_alter_configs.h"
+#include "sim/containers.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// The topic settings that Kafka 4.0 has removed.
+constexpr std::array<std::string_view, 3> kRemovedTopicKeys{"message.downconversion.enable",
+                                                            "message.format.version",
+                                                            "message.timestamp.difference.max.ms"};
+
+/// `resources` is the request's list of topics or other resources with settings.
+template <class Request, class List>
+std::optional<std::string> removed_key_in(const model::wire::Bytes& frame,
+                                          List Request::* resources) {
+    const model::wire::Bytes content = frame.slice(model::wire::kFramePrefixSize);
+    model::wire::Reader reader(content);
+    const std::int16_t version = model::wire::decode_request_header(reader)->api_version;
+    const auto request = model::wire::decode<Request>(reader, version);
+    if (!request) return std::nullopt;
+    for (const auto& resource : (*request).*resources) {
+        for (const auto& config : resource.configs) {
+            if (sim::contains(kRemovedTopicKeys, config.name)) return "the setting " + config.name;
+        }
+    }
+    return std::nullopt;
+}
+
+}  // namespace
+
+std::optional<std::string> feature_missing_in_model(model::config::Release release,
+                                                    const model::wire::RequestHeader& header,
+                                                    const model::wire::Bytes& frame) {
+    using enum model::wire::ApiKey;
+    if (header.api_key == kAlterReplicaLogDirs) return "moves between log directories";
+    if (release != model::config::Release::k3_9) return std::nullopt;
+    switch (header.api_key) {
+        case kAlterClientQuotas: return "client quotas";
+        case kAlterUserScramCredentials: return "SCRAM credentials";
+        case kCreateTopics: return removed_key_in(frame, &model::wire::CreateTopicsRequest::topics);
+        case kAlterConfigs:
+            return removed_key_in(frame, &model::wire::AlterConfigsRequest::resources);
+        case kIncrementalAlterConfigs:
+            return removed_key_in(frame, &model::wire::IncrementalAlterConfigsRequest::resources);
+        default: return std::nullopt;
+    }
+}
+
+}  // namespace assize::scenarios::serve

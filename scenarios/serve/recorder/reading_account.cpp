@@ -1,0 +1,439 @@
+#include "scenarios/serve/recorder/reading_account.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <span>
+
+#include "checkers/core/witness.h"
+#include "model/facts.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+/// A reader no longer counts as looping if it has not returned to an earlier offset for this long.
+constexpr sim::Duration kRepeatPause = sim::Duration::seconds(10);
+
+std::pair<std::int32_t, std::string> joiner_of(const RequestOrigin& origin) {
+    return {origin.copy, origin.copy > 0 ? "" : origin.client};
+}
+
+/// Returns the partitions of a topic, or no partitions if the topic does not exist.
+std::span<const monitor::PartitionStatus> partitions_in(const monitor::ClusterStatus& cluster,
+                                                        const std::string& topic) {
+    const auto found =
+        std::ranges::lower_bound(cluster.topics, topic, {}, &monitor::TopicStatus::name);
+    if (found == cluster.topics.end() || found->name != topic) return {};
+    return found->partitions;
+}
+
+}  // namespace
+
+// --- Requests and responses.
+
+void ReadingAccount::on_fetched(const RequestOrigin& origin, const FetchedRange& fetched,
+                                Moment now) {
+    Reader& reader = partitions_[fetched.partition].readers[{origin.copy, origin.client}];
+    if (reader.origin.socket != origin.socket) reader.went_back.reset();
+    reader.origin = origin;
+    reader.reads_committed = fetched.reads_committed;
+    reader.position = fetched.to;
+    if (fetched.from == fetched.to) return;
+    reader.fetched.add(fetched.from, fetched.to);
+    if (fetched.from < std::exchange(reader.last_end, fetched.to)) {
+        if (reader.went_back == fetched.from) {
+            reader.repeated = now;
+        } else {
+            reader.went_back = reader.reached = fetched.from;
+        }
+    }
+    if (fetched.to > reader.reached) reader.advanced = now;
+    if (fetched.to > reader.highest) progress_.on_progress(now.at, origin.copy);
+    reader.reached = std::max(reader.reached, fetched.to);
+    reader.highest = std::max(reader.highest, fetched.to);
+}
+
+void ReadingAccount::on_request(const RequestOrigin& origin, const std::string& group,
+                                const std::string& member, sim::Instant now) {
+    Group& known = groups_.try_emplace(group, Group{{group}, origin, {now}}).first->second;
+    known.origin = origin;
+    if (!member.empty()) known.members.insert_or_assign(member, origin);
+    groups_of_[{origin.copy, origin.client}].insert(group);
+}
+
+void ReadingAccount::on_membership(const RequestOrigin& origin, const std::string& name,
+                                   Wish wish) {
+    Group* group = real_group(name);
+    // A tool may remove other members from a group that it has never joined.
+    if (!group || (wish == Wish::kLeave && !group->joiners.contains(joiner_of(origin)))) return;
+    Joiner& joiner = group->joiners[joiner_of(origin)];
+    joiner = {origin, wish, joiner.seen};
+}
+
+void ReadingAccount::on_copy_ended(std::int32_t copy) {
+    for (auto& [name, group] : groups_) group.joiners.erase({copy, ""});
+}
+
+void ReadingAccount::on_transactional_write(std::int32_t copy, const std::string& partition,
+                                            sim::Instant now) {
+    Writes& writes = transactional_writes_[copy];
+    writes.last = now;
+    writes.partitions.insert(partition);
+}
+
+// --- Events of brokers.
+
+ReadingAccount::Group* ReadingAccount::real_group(std::string_view name) {
+    const auto found = groups_.find(name);
+    return found == groups_.end() ? nullptr : &found->second;
+}
+
+void ReadingAccount::on_event(const sim::Event& event, const sim::Trace& trace) {
+    const Moment now{event.at, event.id};
+    Group* group = nullptr;
+    const auto of_real = [&](const auto* fact) {
+        return fact && (group = real_group(fact->group)) ? fact : nullptr;
+    };
+    if (const auto* changed = of_real(event.as<model::GroupStateChanged>())) {
+        checkers::RealGroup& summary = group->summary;
+        summary.members = changed->members;
+        summary.members_most = std::max(summary.members_most, summary.members);
+        summary.rebalances += changed->to == "Stable" && changed->from != "Stable" ? 1 : 0;
+    } else if (const auto* left = of_real(event.as<model::GroupMemberRemoved>())) {
+        group->members.erase(std::string(left->member));
+    } else if (const auto* commit = of_real(event.as<model::OffsetCommitted>())) {
+        const std::string partition(commit->partition);
+        // Decide whether the group's own consumers made the commit. A commit without a member id
+        // normally comes from an admin tool. But if the group has never had a member, its consumers
+        // use manual assignment, and their commits have no member id either.
+        const bool is_own = commit->member.empty() ? group->summary.members_most == 0 &&
+                                                         !readers_of(*group, partition).empty()
+                                                   : group->members.contains(commit->member);
+        on_commit(*group, partition, commit->offset,
+                  is_own ? CommitBy::kConsumer : CommitBy::kOthers, now);
+    } else if (const auto* pending = of_real(event.as<model::OffsetPending>())) {
+        group->commits_in_transactions = true;
+        group->pending[pending->producer_id][std::string(pending->partition)] = pending->offset;
+    } else if (const auto* decided = of_real(event.as<model::PendingOffsetsDecided>())) {
+        const auto offsets = group->pending.extract(decided->producer_id);
+        if (!offsets || !decided->commit) return;
+        for (const auto& [partition, offset] : offsets.mapped()) {
+            on_commit(*group, partition, offset, CommitBy::kTransaction, now);
+        }
+    } else if (const auto* removed = of_real(event.as<model::CommittedOffsetRemoved>())) {
+        group->summary.committed.erase(std::string(removed->partition));
+        group->highest.erase(std::string(removed->partition));
+    } else {
+        on_log_event(event, trace);
+    }
+}
+
+void ReadingAccount::on_log_event(const sim::Event& event, const sim::Trace& trace) {
+    const auto has_no_records = [&](std::int64_t begin, std::int64_t end) {
+        const auto name = checkers::partition_of(event);
+        if (!name || trace.name(*name).starts_with("__")) return;
+        partitions_[std::string(trace.name(*name))].no_records.add(begin, end);
+    };
+    if (const auto* batch = event.as<model::BatchAppended>()) {
+        if (batch->control) has_no_records(batch->base, batch->end);
+    } else if (const auto* cleaned = event.as<model::LogCleaned>()) {
+        has_no_records(cleaned->base, cleaned->end);
+    } else if (const auto* moved = event.as<model::LogStartMoved>()) {
+        has_no_records(0, moved->to);
+    } else if (const auto* created = event.as<model::TopicCreated>()) {
+        // Forget the state of any deleted topic that had the same name.
+        std::erase_if(partitions_, [&](const auto& each) {
+            return checkers::topic_of(each.first) == created->topic;
+        });
+    }
+}
+
+void ReadingAccount::on_polled(const monitor::ClusterStatus& cluster, Moment now) {
+    for (const monitor::TopicStatus& topic : cluster.topics) {
+        for (const monitor::PartitionStatus& each : topic.partitions) {
+            if (each.log_start <= model::Offset(0)) continue;
+            partitions_[fmt::format("{}-{}", topic.name, each.index)].no_records.add(
+                0, each.log_start->value());
+        }
+    }
+    for (const auto& [copy, writes] : transactional_writes_) {
+        for (const std::string& name : writes.partitions)
+            partitions_[name].has_unknown_markers = true;
+    }
+    for (const monitor::GroupStatus& status : cluster.groups) {
+        Group* group = real_group(status.name);
+        if (!group) continue;
+        for (const monitor::GroupOffset& each : status.offsets) {
+            const std::int64_t offset = each.committed.value();
+            if (std::exchange(group->summary.committed[to_string(each.partition)], offset) < offset)
+                group->advanced = now;
+        }
+    }
+}
+
+void ReadingAccount::on_commit(Group& group, const std::string& partition, std::int64_t offset,
+                               CommitBy by, Moment now) {
+    if (offset < 0) return;
+    const auto [committed, is_first] = group.summary.committed.try_emplace(partition, offset);
+    std::int64_t from = std::exchange(committed->second, offset);
+    if (by == CommitBy::kOthers) return;
+    if (is_first) {
+        for (const Reader* reader : readers_of(group, partition)) {
+            const auto& ranges = reader->fetched.ranges();
+            if (!ranges.empty()) from = std::min(from, ranges.begin()->first);
+        }
+        OffsetRanges before;
+        before.add(0, from);
+        group.summary.before_start += before.without(partitions_[partition].no_records).count();
+    }
+    if (offset <= from) return;
+    OffsetRanges offsets;
+    offsets.add(from, offset);
+    offsets = not_fetched(group, partition, offsets).without(partitions_[partition].no_records);
+    for (const auto& [begin, end] : offsets.ranges()) group.unfetched[partition].add(begin, end);
+
+    // If an application instance writes in transactions, it should also commit its offsets in these
+    // transactions. Count the commits that it makes outside of them. Do not count a consumer that
+    // reads the transactions' output, or a Kafka Connect sink, because neither takes part in the
+    // transactions.
+    const Writes& writes = transactional_writes_[group.origin.copy];
+    const bool is_beside = by == CommitBy::kConsumer && writes.last > group.advanced.at &&
+                           !writes.partitions.contains(partition) &&
+                           !group.summary.group.starts_with("connect-");
+    group.commits_beside += is_beside ? 1 : 0;
+    group.advanced = now;
+    std::int64_t& highest = group.highest[partition];
+    if (offset <= highest) return;
+    highest = offset;
+    progress_.on_progress(now.at, group.origin.copy);
+}
+
+/// Returns the readers of a partition that may belong to the group. A Fetch request names no group,
+/// so this includes every client that is not known to belong to another group.
+std::vector<const ReadingAccount::Reader*> ReadingAccount::readers_of(
+    const Group& group, const std::string& partition) const {
+    std::vector<const Reader*> readers;
+    const auto found = partitions_.find(partition);
+    if (found == partitions_.end()) return readers;
+    for (const auto& [client, reader] : found->second.readers) {
+        const auto named = groups_of_.find(client);
+        if (named != groups_of_.end() && !named->second.contains(group.summary.group)) continue;
+        readers.push_back(&reader);
+    }
+    return readers;
+}
+
+OffsetRanges ReadingAccount::not_fetched(const Group& group, const std::string& partition,
+                                         OffsetRanges offsets) const {
+    for (const Reader* reader : readers_of(group, partition)) {
+        offsets = offsets.without(reader->fetched);
+    }
+    return offsets;
+}
+
+// --- Unfinished work.
+
+std::vector<UnfinishedWork> ReadingAccount::observe(const monitor::ClusterStatus& cluster,
+                                                    Moment now) {
+    std::vector<UnfinishedWork> all;
+    for (const auto& [name, partition] : partitions_) {
+        for (const auto& [client, reader] : partition.readers) {
+            if (!reader.repeated || !reader.went_back) continue;
+            if (now.at - reader.repeated->at > kRepeatPause) continue;
+            all.push_back(
+                {.what = fmt::format("fetches {}@{} again and again", name, *reader.went_back),
+                 .key = fmt::format("loop {} {}", reader.origin.socket, name),
+                 .origin = reader.origin,
+                 .advanced = reader.advanced,
+                 .witness = {{reader.repeated->event, "the same records again"}}});
+        }
+    }
+    for (const monitor::GroupStatus& status : cluster.groups) {
+        Group* group = real_group(status.name);
+        if (!group) continue;
+        group->summary.members = std::ssize(status.members);
+        group->summary.members_most = std::max(group->summary.members_most, group->summary.members);
+        group->summary.lag = 0;
+        for (const monitor::GroupOffset& each : status.offsets) {
+            group->summary.lag += std::max<std::int64_t>(0, each.lag.value_or(0));
+        }
+        for (const monitor::MemberStatus& member : status.members) {
+            if (auto work = work_of(*group, member, cluster)) all.push_back(std::move(*work));
+        }
+        for (UnfinishedWork& work : absent_members(*group, status, now))
+            all.push_back(std::move(work));
+        if (auto work = missing_owner(*group, status, cluster)) all.push_back(std::move(*work));
+    }
+    return all;
+}
+
+bool ReadingAccount::has_records(const std::string& partition, std::int64_t from,
+                                 std::int64_t end) const {
+    OffsetRanges offsets;
+    offsets.add(from, end);
+    const auto known = partitions_.find(partition);
+    return (known == partitions_.end() ? offsets : offsets.without(known->second.no_records))
+               .count() > 0;
+}
+
+/// Returns work for each client that must join the group again. A client that the group has removed
+/// must do so. A client that left by itself may have unsubscribed on purpose. It must return only
+/// if it left records behind in an empty group, and it is in doubt if it left after a fault.
+std::vector<UnfinishedWork> ReadingAccount::absent_members(Group& group,
+                                                           const monitor::GroupStatus& status,
+                                                           Moment now) const {
+    for (const monitor::MemberStatus& member : status.members) {
+        const auto known = group.members.find(member.id);
+        if (known == group.members.end()) continue;
+        const auto joiner = group.joiners.find(joiner_of(known->second));
+        if (joiner != group.joiners.end()) joiner->second.seen = now;
+    }
+    const bool is_abandoned =
+        status.members.empty() &&
+        std::ranges::any_of(status.offsets, [&](const monitor::GroupOffset& each) {
+            const std::int64_t from = each.committed.value();
+            return has_records(to_string(each.partition), from, from + each.lag.value_or(0));
+        });
+    std::vector<UnfinishedWork> all;
+    for (const auto& [client, joiner] : group.joiners) {
+        const bool has_left = joiner.wish == Wish::kLeave;
+        if (joiner.seen.at == now.at || (has_left && !is_abandoned && !progress_.has_seen_fault()))
+            continue;
+        all.push_back(
+            {.what = fmt::format("{} group {}, and did not join it again",
+                                 has_left ? "left" : "dropped out of", status.name),
+             .key = fmt::format("absent {} {} {}", client.first, client.second, status.name),
+             .origin = joiner.origin,
+             .advanced = joiner.seen,
+             .is_certain = !has_left || (is_abandoned && client.first > 0),
+             .is_awaited = true});
+    }
+    return all;
+}
+
+/// Returns work for the first subscribed partition that has no owner in a stable group. If the
+/// partition never had an owner, it may be new, and clients need minutes to notice a new partition.
+std::optional<UnfinishedWork> ReadingAccount::missing_owner(
+    Group& group, const monitor::GroupStatus& status, const monitor::ClusterStatus& cluster) const {
+    if (status.state != "Stable") return std::nullopt;
+    std::set<std::string> owned, topics;
+    for (const monitor::MemberStatus& member : status.members) {
+        for (const model::TopicPartition& each : member.assignment) owned.insert(to_string(each));
+        if (group.members.contains(member.id))
+            topics.insert(member.topics.begin(), member.topics.end());
+    }
+    group.owned.insert(owned.begin(), owned.end());
+    for (const std::string& topic : topics) {
+        for (const monitor::PartitionStatus& each : partitions_in(cluster, topic)) {
+            const std::string name = fmt::format("{}-{}", topic, each.index);
+            const bool was_owned = group.owned.contains(name);
+            if (owned.contains(name) || (!was_owned && each.log_start == each.high_watermark))
+                continue;
+            UnfinishedWork work{
+                .what = fmt::format("is in the stable group {}, in which {} has no owner",
+                                    status.name, name),
+                .key = fmt::format("unowned {} {}", status.name, name),
+                .origin = group.origin,
+                .advanced = group.advanced,
+                .is_certain = was_owned,
+                .is_awaited = was_owned};
+            if (status.protocol == "classic")
+                work.responsible.evidence =
+                    "a client computed the assignment, with an assignor of the library or of the "
+                    "application";
+            return work;
+        }
+    }
+    return std::nullopt;
+}
+
+/// Returns the unfinished work of a group member. A partition is skipped if it has neither a fetch
+/// nor a commit. The member's position in such a partition is unknown, and may be the end of the
+/// log.
+std::optional<UnfinishedWork> ReadingAccount::work_of(const Group& group,
+                                                      const monitor::MemberStatus& member,
+                                                      const monitor::ClusterStatus& cluster) const {
+    const auto known = group.members.find(member.id);
+    if (known == group.members.end()) return std::nullopt;
+    const RequestOrigin& origin = known->second;
+    const std::string& id = group.summary.group;
+    UnfinishedWork work{.what = {},
+                        .key = fmt::format("member {} {} {}", origin.copy, origin.client, id),
+                        .origin = origin,
+                        .advanced = group.advanced};
+    for (const model::TopicPartition& assigned : member.assignment) {
+        const std::string name = to_string(assigned);
+        const auto committed = group.summary.committed.find(name);
+        std::int64_t position = committed == group.summary.committed.end() ? -1 : committed->second;
+        bool reads_committed = true;
+        for (const Reader* reader : readers_of(group, name)) {
+            if (reader->origin.client != origin.client) continue;
+            position = std::max(position, reader->position);
+            reads_committed = reader->reads_committed;
+            if (reader->advanced.at > work.advanced.at) work.advanced = reader->advanced;
+        }
+        const auto all = partitions_in(cluster, assigned.topic);
+        const auto index = static_cast<std::size_t>(assigned.partition);
+        if (position < 0 || index >= all.size() || !work.what.empty()) continue;
+        const auto end =
+            reads_committed ? all[index].last_stable_offset : all[index].high_watermark;
+        if (!end || !has_records(name, position, end->value())) continue;
+        work.what = fmt::format("owns {} in group {}, and does not fetch the records from {} to {}",
+                                name, id, position, end->value() - 1);
+        const Partition* partition = sim::lookup(partitions_, name);
+        work.is_certain = !partition || !partition->has_unknown_markers;
+    }
+    return work.what.empty() ? std::nullopt : std::optional(std::move(work));
+}
+
+// --- Results.
+
+std::vector<checkers::RealGroup> ReadingAccount::groups() const {
+    std::vector<checkers::RealGroup> all;
+    for (const auto& [name, group] : groups_) {
+        const checkers::RealGroup& summary = group.summary;
+        if (summary.members_most > 0 || !summary.committed.empty()) all.push_back(summary);
+    }
+    return all;
+}
+
+std::vector<checkers::ClientWarning> ReadingAccount::warnings() const {
+    std::vector<checkers::ClientWarning> all;
+    for (const auto& [name, group] : groups_) {
+        std::int64_t records = 0;
+        std::string first;
+        for (const auto& [partition, passed] : group.unfetched) {
+            const OffsetRanges never = not_fetched(group, partition, passed);
+            records += never.count();
+            if (!first.empty() || records == 0) continue;
+            first = fmt::format("{}@{}", partition, never.ranges().begin()->first);
+        }
+        if (records > 0) {
+            all.push_back({"commit_unfetched", name, records,
+                           fmt::format("group {} committed offsets past {} record{} that it "
+                                       "never fetched, from {} on",
+                                       name, records, records == 1 ? "" : "s", first)});
+        }
+        if (group.commits_beside == 0 || group.commits_in_transactions) continue;
+        all.push_back({"commit_beside_transaction", name, 0,
+                       fmt::format("group {} commits its offsets beside transactions, not in them "
+                                   "(sendOffsetsToTransaction): a crash between the two repeats or "
+                                   "skips records, unless the application keeps its own "
+                                   "positions, as Flink does",
+                                   name)});
+    }
+    // Warn about records before the offset at which a group started. These records do not count as
+    // skipped, because the user may want the group to start at the end of the log.
+    for (const auto& [name, group] : groups_) {
+        const std::int64_t records = group.summary.before_start;
+        if (records == 0) continue;
+        all.push_back({"commit_unfetched", name, 0,
+                       fmt::format("group {} never fetched {} record{} from before it began: see "
+                                   "auto.offset.reset",
+                                   name, records, records == 1 ? "" : "s")});
+    }
+    return all;
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,313 @@
+#include "scenarios/serve/recorder/recorder.h"
+
+#include <algorithm>
+
+#include "model/facts/controller.h"
+#include "model/metadata/topic_name.h"
+#include "model/wire/message.h"
+#include "model/wire/messages/api_versions.h"
+#include "model/wire/messages/end_txn.h"
+#include "model/wire/messages/list_offsets.h"
+#include "model/wire/messages/metadata.h"
+#include "scenarios/run/target/external_clients.h"
+#include "sim/simulation.h"
+
+namespace assize::scenarios::serve {
+
+namespace {
+
+namespace wire = model::wire;
+
+constexpr std::int64_t kRecordsInRequestMax = 1'000'000;
+/// The first API versions that use transaction version 2 (KIP-890).
+constexpr std::int16_t kFirstEndTxnOfVersion2 = 5;
+constexpr std::int16_t kFirstProduceOfVersion2 = 12;
+
+/// Returns the first batch in `records`. Returns std::nullopt if that batch is missing, is corrupt,
+/// or is a control batch.
+std::optional<wire::RecordBatchView> valid_batch_in(const std::optional<wire::Bytes>& records) {
+    if (!records) return std::nullopt;
+    const auto batch = wire::first_batch(records->span());
+    if (!batch || batch->is_control() || !check_crc(*batch)) return std::nullopt;
+    return *batch;
+}
+
+}  // namespace
+
+Recorder::Recorder(sim::Host& host, checkers::RunConfig& setup, TopicNames topics, SendList list)
+    : trace_(host.simulation().trace()),
+      setup_(setup),
+      processes_(host),
+      simulation_(host.simulation()),
+      topics_(std::move(topics)),
+      list_(list) {
+    trace_.subscribe(*this);
+    for (const checkers::ProducerSetup& each : setup.producers) processes_.reserve(each.name);
+    for (const checkers::ConsumerSetup& each : setup.consumers) processes_.reserve(each.name);
+    if (!setup.producers.empty()) names_.keep_other_records();
+}
+
+void Recorder::on_event(const sim::Event& event) {
+    activity_.on_event(event);
+    if (const auto* created = event.as<model::TopicCreated>()) {
+        topics_.add(created->topic_id, created->topic);
+    }
+    const auto* appended = event.as<model::BatchAppended>();
+    if (!appended || appended->origin != model::AppendedBy::kClient) return;
+    for (const sim::Subject& subject : event.about.subjects) {
+        if (subject.kind != "records") continue;
+        names_.on_appended(std::string(trace_.name(subject.name)), *appended);
+    }
+}
+
+// --- Requests.
+
+sim::Result<Exchange, DropReason> Recorder::on_request(model::BrokerId broker,
+                                                       std::span<std::byte> frame,
+                                                       std::uint32_t socket, std::int32_t copy) {
+    using wire::ApiKey;
+    frame = frame.subspan(wire::kFramePrefixSize);
+    const auto bytes = wire::Bytes::copy_of(frame);
+    wire::Reader reader(bytes);
+    const auto header = wire::decode_request_header(reader);
+    Exchange exchange{broker, processes_.of(header ? header->client_id.value_or("") : "")};
+    if (!header) return exchange;
+    exchange.header = *header;
+    exchange.note = activity_.on_request({exchange.client.process().name(), copy, socket}, *header,
+                                         reader, simulation_.now());
+    if (header->api_key == ApiKey::kApiVersions) {
+        if (const auto hello = wire::decode<wire::ApiVersionsRequest>(reader, header->api_version))
+            processes_.on_software(header->client_id.value_or(""), *hello);
+    }
+    if (header->api_key == ApiKey::kFetch) on_fetch(exchange, reader);
+    if (header->api_key == ApiKey::kEndTxn) on_end_txn(exchange, reader);
+    if (header->api_key != ApiKey::kProduce) return exchange;
+
+    const auto request = wire::decode<wire::ProduceRequest>(reader, header->api_version);
+    if (!request || request->acks < -1 || request->acks > 1) return exchange;
+    exchange.note.transactional_id = request->transactional_id.value_or("");
+    if (const Status taken = on_produce(exchange, *request, bytes, frame); !taken) {
+        on_lost(exchange);
+        return sim::Failure(taken.error());
+    }
+    if (!exchange.attempts.empty())
+        exchange.client = exchange.attempts.front().producer->incarnation();
+    exchange.has_response = request->acks != 0;
+    if (exchange.has_response) return exchange;
+    for (const auto& [producer, batch] : exchange.attempts) {
+        producer->on_acknowledged(*batch, std::nullopt);
+        activity_.on_produced(exchange.note, {.partition = to_string(batch->partition)},
+                              simulation_.now());
+    }
+    return exchange;
+}
+
+/// Requires: `request` was decoded from `copy`, which is a copy of `frame`.
+Recorder::Status Recorder::on_produce(Exchange& exchange, const wire::ProduceRequest& request,
+                                      const wire::Bytes& copy, std::span<std::byte> frame) {
+    // If a partition is listed twice, the broker uses only the partition's last batch.
+    std::map<model::TopicPartition, wire::RecordBatchView> batches;
+    std::int64_t count = 0;
+    for (const auto& topic : request.topic_data) {
+        const std::string name = topics_.of(topic.name, topic.topic_id);
+        if (!model::metadata::is_valid_topic_name(name)) continue;
+        if (!is_checked_topic(name)) continue;
+        for (const auto& data : topic.partition_data) {
+            const auto batch = valid_batch_in(data.records);
+            if (!batch || data.index < 0) continue;
+            batches.insert_or_assign({name, data.index}, *batch);
+            count += batch->record_count();
+        }
+    }
+    if (count > kRecordsInRequestMax) return sim::Failure(DropReason::kTooManyRecords);
+    records_ += count;
+    if (list_ == SendList::kWhileShort && records_ > kListedSendsOfLiveSession) {
+        list_ = SendList::kNone;
+        for (ObservedProducer& producer : producers_) producer.drop_send_list();
+    }
+    for (const auto& [partition, batch] : batches) {
+        const auto records = sent_records_of(batch);
+        if (!records) continue;
+        ObservedProducer* producer = producer_of(exchange, request, batch);
+        if (!producer) return sim::Failure(DropReason::kTooManyClients);
+        const auto at = static_cast<std::size_t>(batch.bytes().data() - copy.data());
+        const auto bytes = frame.subspan(at, batch.size_bytes());
+        exchange.attempts.push_back(
+            {producer, &producer->on_sent(partition, exchange.broker, bytes, *records)});
+        if (exchange.header->api_version >= kFirstProduceOfVersion2)
+            producer->transactions().on_attempt(*exchange.attempts.back().batch);
+        names_.on_attempt(*exchange.attempts.back().batch);
+        if (on_batch_) on_batch_(*exchange.attempts.back().batch, batch);
+    }
+    return {};
+}
+
+/// Finds or creates the producer of a batch. Returns null if the producer is new and the limit on
+/// producers has been reached.
+ObservedProducer* Recorder::producer_of(const Exchange& exchange,
+                                        const wire::ProduceRequest& request,
+                                        const wire::RecordBatchView& batch) {
+    const auto id = batch.producer_id();
+    // Add the number of the application instance to the name, because all instances use the same
+    // client ids.
+    const std::string client =
+        exchange.client.process().name() + "/" + std::to_string(exchange.note.origin.copy);
+    ObservedProducer*& known =
+        producer_of_[{id ? id->value() : -1, id ? "" : client, request.acks}];
+    if (known || processes_.is_full()) return known;
+    const sim::Incarnation incarnation =
+        processes_.add_producer(exchange.header->client_id.value_or(""));
+    setup_.producers.push_back({.name = incarnation.process().name(),
+                                .acks = request.acks,
+                                .enable_idempotence = id.has_value(),
+                                .transactional_id = request.transactional_id.value_or(""),
+                                .is_real = true});
+    known = &producers_.emplace_back(incarnation, setup_.producers.back(), names_, list_);
+    return known;
+}
+
+void Recorder::on_fetch(Exchange& exchange, wire::Reader& body) {
+    auto request = wire::decode<wire::FetchRequest>(body, exchange.header->api_version);
+    // Ignore fetches of replicas, and of clients that pose as replicas, because they also receive
+    // uncommitted records.
+    if (!request || request->replica_id != -1 || request->replica_state.replica_id != -1) return;
+    const bool reads_committed = request->isolation_level == 1;
+    ObservedConsumer*& known = consumer_of_[{exchange.client.process().name(), reads_committed}];
+    if (!known) {
+        const sim::Incarnation incarnation =
+            processes_.add_consumer(exchange.header->client_id.value_or(""));
+        setup_.consumers.push_back({.name = incarnation.process().name(),
+                                    .reads_committed = reads_committed,
+                                    .is_real = true,
+                                    .first_fetch = simulation_.now()});
+        known = &consumers_.emplace_back(incarnation, setup_.consumers.back(), names_, topics_);
+    }
+    exchange.client = known->incarnation();
+    sim::find_by(setup_.consumers, exchange.client.process().name(), &checkers::ConsumerSetup::name)
+        ->real_groups.merge(activity_.groups_of(exchange.note.origin));
+    exchange.consumer = known;
+    exchange.fetch = std::move(*request);
+}
+
+void Recorder::on_end_txn(Exchange& exchange, wire::Reader& body) {
+    const auto request = wire::decode<wire::EndTxnRequest>(body, exchange.header->api_version);
+    if (!request) return;
+    // If the client uses an old version of EndTxn, check only the guarantees of transaction version
+    // 1. The client does not get the guarantees of version 2 (KIP-890), even if the cluster
+    // supports that version.
+    if (exchange.header->api_version < kFirstEndTxnOfVersion2) {
+        setup_.transaction_version = std::min(setup_.transaction_version, 1);
+    }
+    const auto found = producer_of_.find({request->producer_id, "", -1});
+    if (found == producer_of_.end() || !found->second) return;
+    ObservedProducer& producer = *found->second;
+    exchange.client = producer.incarnation();
+    if (request->committed) producer.on_commit(request->producer_epoch);
+    const auto ending = producer.transactions().begin_to_end(
+        {.epoch = request->producer_epoch, .commits = request->committed});
+    if (!ending) return;
+    if (!ending->commits) producer.on_abort();
+    exchange.transactions = &producer.transactions();
+    exchange.ending = *ending;
+}
+
+// --- Responses.
+
+void Recorder::on_response(const Exchange& exchange, const wire::Bytes& frame) {
+    if (!exchange.header || frame.size() < wire::kFramePrefixSize) return on_lost(exchange);
+    const wire::RequestHeader& asked = *exchange.header;
+    const wire::Bytes content = frame.slice(wire::kFramePrefixSize);
+    wire::Reader reader(content);
+    const auto header = decode_response_header(reader, asked.api_key, asked.api_version);
+    if (!header || header->correlation_id != asked.correlation_id) return on_lost(exchange);
+    activity_.on_response(exchange.note, asked, reader, simulation_.now());
+    on_lookup(exchange, reader);
+
+    if (exchange.consumer) {
+        const auto response = wire::decode<wire::FetchResponse>(reader, asked.api_version);
+        if (!response) return;
+        const auto ranges =
+            exchange.consumer->on_fetched(exchange.broker, exchange.fetch, *response);
+        activity_.on_fetched(exchange.note, ranges, simulation_.now());
+        for (const FetchedRange& each : ranges) {
+            if (each.has_failed) note(Told::kFetchFailed, exchange, each.partition, each.from);
+        }
+    } else if (exchange.transactions) {
+        const auto response = wire::decode<wire::EndTxnResponse>(reader, asked.api_version);
+        if (!response || is_error(response->error_code)) return;
+        exchange.transactions->on_ended(exchange.ending);
+    } else if (!exchange.attempts.empty()) {
+        const auto response = wire::decode<wire::ProduceResponse>(reader, asked.api_version);
+        if (!response) return on_lost(exchange);
+        on_produced(exchange, *response);
+    }
+}
+
+/// Notes the leaders in a Metadata response, and the offsets in a ListOffsets response.
+void Recorder::on_lookup(const Exchange& exchange, wire::Reader body) {
+    const auto note_all = [&](const auto& response, Told kind, auto value) {
+        if (!response) return;
+        for (const auto& topic : response->topics) {
+            const std::string name = std::optional<std::string>(topic.name).value_or("");
+            if constexpr (requires { topic.topic_id; }) {
+                if (!name.empty()) topics_.add(to_string(topic.topic_id), name);
+            }
+            for (const auto& each : topic.partitions)
+                note(kind, exchange, name + "-" + std::to_string(each.partition_index),
+                     each.*value);
+        }
+    };
+    const std::int16_t version = exchange.header->api_version;
+    if (exchange.header->api_key == wire::ApiKey::kMetadata) {
+        note_all(wire::decode<wire::MetadataResponse>(body, version), Told::kLeader,
+                 &wire::MetadataResponse::Topic::Partition::leader_id);
+    } else if (exchange.header->api_key == wire::ApiKey::kListOffsets) {
+        note_all(wire::decode<wire::ListOffsetsResponse>(body, version), Told::kOffset,
+                 &wire::ListOffsetsResponse::Topic::Partition::offset);
+    }
+}
+
+void Recorder::note(Told kind, const Exchange& exchange, std::string partition,
+                    std::int64_t value) {
+    if (!protocol_) return;
+    protocol_->on_told(kind, exchange.client.process().name(), std::move(partition),
+                       {value, {simulation_.now(), sim::EventId(trace_.size())}});
+}
+
+void Recorder::on_produced(const Exchange& exchange, const wire::ProduceResponse& response) {
+    using Result = wire::ProduceResponse::Response::PartitionResponse;
+    std::map<model::TopicPartition, const Result*> results;
+    for (const auto& topic : response.responses) {
+        const std::string name = topics_.of(topic.name, topic.topic_id);
+        for (const Result& each : topic.partition_responses) results[{name, each.index}] = &each;
+    }
+    for (const auto& [producer, batch] : exchange.attempts) {
+        const Result* result = results[batch->partition];
+        const auto error = result ? result->error_code : wire::ErrorCode::kNetworkException;
+        const std::int64_t before = producer->acknowledged();
+        if (!result || is_error(error)) {
+            producer->on_failed(*batch, to_string(error));
+        } else if (result->base_offset < 0) {
+            producer->on_acknowledged(*batch, std::nullopt);
+        } else {
+            names_.on_acknowledged(*batch, result->base_offset);
+            producer->on_acknowledged(*batch, model::Offset(result->base_offset));
+        }
+        activity_.on_produced(
+            exchange.note,
+            {to_string(batch->partition), error, producer->acknowledged() - before,
+             producer->setup().enable_idempotence},
+            simulation_.now());
+    }
+}
+
+void Recorder::on_lost(const Exchange& exchange) {
+    on_produced(exchange, {});
+}
+
+void Recorder::finish() {
+    for (ObservedProducer& producer : producers_) producer.finish();
+    processes_.end();
+}
+
+}  // namespace assize::scenarios::serve

@@ -1,0 +1,130 @@
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <cstdio>
+#include <filesystem>
+#include <fstream>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <string>
+#include <string_view>
+#include <utility>
+#include <vector>
+
+#include "scenarios/console/common_options.h"
+#include "scenarios/serve/app/app_processes.h"
+#include "scenarios/serve/app/app_watch.h"
+#include "scenarios/serve/app/virtual_time_runner.h"
+#include "scenarios/serve/gateway/session_inputs.h"
+#include "scenarios/serve/sockets/report_file.h"
+#include "sim/native/os/private_folder.h"
+#include "sim/native/os/stopwatch.h"
+#include "sim/trace.h"
+
+namespace assize::scenarios {
+
+struct SessionFrontendOptions {
+    std::string bootstrap_servers;
+    std::string zookeeper_connect;  // Empty in KRaft mode.
+    /// The folder with the client configuration. Empty if the session has no security.
+    std::string client_config;
+    std::string url;  // The URL of the HTTP API.
+    std::string token;
+    bool opens_page;
+    /// The user's command. Empty if the user starts the clients separately.
+    std::vector<std::string> command;
+    std::optional<sim::Duration> length;  // The maximum length of the session.
+    /// If true, the session ends when standard input is a pipe whose writer has closed it.
+    bool ends_with_input;
+    /// The result of prepare_virtual_time(), or null if the command runs in real time.
+    os::PrivateFolder sockets;
+};
+
+/// The user-facing part of an `assize serve` session. It prints the address and the faults, runs
+/// the user's command, writes the recording, and decides when the session ends.
+class SessionFrontend final : public sim::TraceSubscriber {
+public:
+    /// Requires: this object outlives all runs of the session.
+    SessionFrontend(SessionFrontendOptions options, const CommonOptions& common)
+        : options_(std::move(options)), common_(common) {}
+
+    ~SessionFrontend() override;
+
+    /// Starts the recording of the next cluster.
+    void open(const std::filesystem::path& file, const serve::SessionHeader& header);
+    // The following methods are the callbacks of LiveSourceOptions. on_ready() starts the user's
+    // command when the first cluster is ready.
+    void on_ready(const serve::RealClients& clients, const serve::LiveSource& source);
+    std::vector<serve::Input> poll();
+    void on_turn();
+    std::uint8_t copy_at(int descriptor) const { return watch_ ? runner_->copy_at(descriptor) : 0; }
+    void record(const serve::Input& input) { write(to_bytes(input)); }
+    bool is_over();
+    std::vector<serve::Input> take_report(bool has_ended);
+    bool is_stopping() const;
+    sim::Duration run_command(std::span<pollfd> descriptors, sim::Duration most) {
+        return in_virtual_time_->run(descriptors, most);
+    }
+
+    /// Returns the time since the first cluster became ready, on the clock of the command.
+    sim::Duration elapsed() const;
+    /// See VirtualTimeRunner::obstacles(). The list is empty in real time.
+    std::vector<std::string> obstacles() const;
+
+    /// Prints a line for the user, unless the output is quiet.
+    void say(std::string_view line) const;
+    /// Prints why a client was rejected. Each distinct text is printed once, up to 100 texts.
+    void on_refused(const std::string& line);
+    bool has_refused() const { return !refusals_.empty(); }
+    void on_event(const sim::Event& event) override;
+    bool takes_run(const sim::Event&) override { return true; }
+
+    /// Returns a message if the recording could not be written.
+    const std::optional<std::string>& file_error() const { return file_error_; }
+
+    const std::optional<serve::CommandFailure>& command_failure() const { return command_failure_; }
+    /// Returns true if a signal ended the session while its command was running.
+    bool was_interrupted() const { return was_interrupted_; }
+
+private:
+    void publish_addresses();
+    void publish_control();
+    void open_report(const std::filesystem::path& folder);
+    void start_command();
+    void say_now(const std::string& what) const;
+    bool is_command_over();
+    bool is_app_over();
+    void note_interruption();
+    std::FILE* stream() const { return common_.json ? stderr : stdout; }
+    void write(const std::vector<std::byte>& bytes);
+
+    const SessionFrontendOptions options_;
+    const CommonOptions& common_;
+    std::optional<os::Stopwatch> clock_;  // Started when the first cluster became ready.
+    std::filesystem::path path_;
+    std::ofstream file_;
+    std::optional<std::string> file_error_;
+    std::set<std::string> refusals_;
+    /// The descriptions of the active faults, keyed by fault number.
+    std::map<std::int64_t, std::string> active_faults_;
+    os::PrivateFolder
+        page_link_;  // The folder with the link that opens the live page in the browser.
+    const serve::RealClients* clients_ = nullptr;  // The clients of the current cluster.
+    std::filesystem::path app_folder_;
+    os::PrivateFolder report_folder_;  // Has the report file if there is no command.
+    std::optional<serve::ReportFile> report_;
+    std::unique_ptr<serve::CommandRunner> runner_;         // Null if there is no command.
+    serve::VirtualTimeRunner* in_virtual_time_ = nullptr;  // The same object, or null.
+    std::set<std::string> printed_obstacles_;
+    std::optional<serve::AppProcesses> processes_;
+    std::optional<serve::AppWatch> watch_;  // Set if the plan has an [app] table.
+    bool has_warned_ = false;  // True once we have warned that the command has sent no request.
+    bool was_interrupted_ = false;
+    std::optional<serve::CommandFailure> command_failure_;
+    bool is_signalled_ = false;  // True once a command without [app] has got SIGTERM.
+};
+
+}  // namespace assize::scenarios

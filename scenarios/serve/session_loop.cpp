@@ -1,0 +1,392 @@
+#include "scenarios/serve/session_loop.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cstdint>
+#include <filesystem>
+#include <functional>
+#include <string_view>
+#include <utility>
+
+#include "checkers/verdict_inputs.h"
+#include "model/config/unsupported.h"
+#include "reports/json/verdict_json.h"
+#include "reports/story/headline.h"
+#include "reports/story/run_document.h"
+#include "reports/words/quoting.h"
+#include "scenarios/console/interrupt.h"
+#include "scenarios/console/print_error.h"
+#include "scenarios/launch/limits.h"
+#include "scenarios/launch/run_output.h"
+#include "scenarios/plan/caveat_names.h"
+#include "scenarios/plan/format/plan_file.h"
+#include "scenarios/plan/format/units.h"
+#include "scenarios/plan/permissions.h"
+#include "scenarios/plan/secured_cluster.h"
+#include "scenarios/serve/control/steering.h"
+#include "scenarios/serve/gateway/real_clients.h"
+#include "scenarios/serve/http/server.h"
+#include "scenarios/serve/plan_with_listeners.h"
+#include "scenarios/serve/recorder/library_names.h"
+#include "scenarios/serve/session_frontend.h"
+#include "scenarios/serve/sockets/live_report.h"
+#include "scenarios/serve/sockets/live_source.h"
+#include "sim/native/os/output_file.h"
+#include "sim/native/os/stopwatch.h"
+
+namespace assize::scenarios {
+
+namespace {
+
+/// Serves the clusters of an `assize serve` session, one after the other. It holds the objects that
+/// survive when a reset replaces the cluster.
+class SessionLoop {
+public:
+    /// `plan` is the plan from the user's files. `served` is the same plan after with_listeners().
+    SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
+                serve::SocketSecurity security, os::PrivateFolder config,
+                const ServeOptions& options, const CommonOptions& common);
+
+    ExitCode serve_all();
+
+private:
+    /// Serves one cluster, and returns the exit code of its verdict.
+    /// Fails: the cluster has no verdict. A message has been printed, and the error is the exit
+    /// code.
+    sim::Result<ExitCode, ExitCode> serve_cluster();
+    sim::Result<ExitCode, ExitCode> report(RunFolder& folder, LiveRun& live_run, StepTimer& phases);
+    serve::SocketSecurity with_messages(serve::SocketSecurity security);
+    serve::LiveSourceOptions source_options();
+    std::string command_to_repeat(const std::string& plan_file) const;
+    void before_verdict(RunResult& result, checkers::Requirements& required,
+                        checkers::OutsideEvidence& outside);
+    void save_expectations(const checkers::Verdict& verdict);
+    std::string page_for_test(std::string page) const;
+    bool has_run() const { return options_.traffic || requests_ > 0; }
+    ExitCode with_command(ExitCode judged) const;
+
+    const Plan& plan_;
+    const Plan& served_;
+    const ServeOptions& options_;
+    const CommonOptions& common_;
+    const std::string path_ = options_.path.empty() ? "serve" : options_.path;
+    std::string plan_text_;  // The plan of the current cluster, as TOML.
+    /// The virtual time that the cluster needs to boot. Booting takes almost no real time. The
+    /// simulated clocks therefore start this far in the past, so that they show the real date when
+    /// the cluster is ready.
+    const sim::Duration boot_time_ = serve::boot_time_of(served_);
+    serve::SessionHeader header_;
+    os::PrivateFolder client_config_;
+    /// Catches a signal such as Ctrl-C that arrives after one cluster has ended and before the next
+    /// cluster starts.
+    std::optional<InterruptGuard> interrupt_guard_;
+    SessionFrontend session_;
+    serve::Mailbox mailbox_;
+    serve::LiveSource source_;
+    serve::Steering steering_{source_};
+    serve::LiveReport live_report_{
+        [this](const RunResult& result) { return summary_of(plan_, path_, result, reproduce_); }};
+    std::string reproduce_;                      // The command that replays the current cluster.
+    std::optional<serve::RealClients> clients_;  // The clients of the current cluster.
+    std::int64_t requests_ = 0;                  // The total number of requests to all clusters.
+    std::optional<http::Server> server_;
+};
+
+SessionLoop::SessionLoop(const Plan& plan, const Plan& served, ServedPorts open,
+                         serve::SocketSecurity security, os::PrivateFolder config,
+                         const ServeOptions& options, const CommonOptions& common)
+    : plan_(plan),
+      served_(served),
+      options_(options),
+      common_(common),
+      header_(open.header),
+      client_config_(std::move(config)),
+      session_({.bootstrap_servers = open.bootstrap_servers,
+                .zookeeper_connect = open.zookeeper_connect,
+                .client_config = client_config_ ? client_config_->string() : "",
+                .url = open.url,
+                .token = open.token,
+                .opens_page = options.opens_page,
+                .command = options.command,
+                .length = format::read_duration(options.length.value_or("")),
+                .ends_with_input = options.ends_with_input,
+                .sockets = open.sockets},
+               common),
+      source_(std::move(open.ports), with_messages(std::move(security)), mailbox_,
+              source_options()) {
+    header_.library = serve::library_imported_by(options.command);
+    const bool is_loopback = os::kind_of_address(options.listen) == os::AddressKind::kLoopback;
+    server_.emplace(std::move(*open.http), http::Access{open.token, header_.host, is_loopback},
+                    http::Api{mailbox_, steering_, live_report_});
+}
+
+serve::SocketSecurity SessionLoop::with_messages(serve::SocketSecurity security) {
+    security.on_refused = [this](const std::string& line) { session_.on_refused(line); };
+    return security;
+}
+
+serve::LiveSourceOptions SessionLoop::source_options() {
+    const auto on_ready = [this] {
+        steering_.begin(plan_, *clients_);
+        session_.on_ready(*clients_, source_);
+    };
+    // A test that has passed has done all its work, although its test suite is still running.
+    const auto take_report = [this](bool is_last) {
+        const serve::ResetRequest& reset = steering_.reset_request();
+        const bool has_passed =
+            reset.loss != serve::ResetRequest::Loss::kNotStated && !reset.wants_report;
+        return session_.take_report(is_last && (!source_.is_resetting() || has_passed));
+    };
+    serve::RunClients run_clients;
+    if (options_.virtual_time)
+        run_clients = std::bind_front(&SessionFrontend::run_command, &session_);
+    return {.speed = options_.speed,
+            .starts_paused = options_.starts_paused,
+            .on_ready = on_ready,
+            .on_end = [this] { steering_.end(); },
+            .is_over = [this] { return session_.is_over(); },
+            .is_stopping = [this] { return session_.is_stopping(); },
+            .stuck_after = format::read_duration(options_.stuck_after.value_or(""))
+                               .value_or(plan_.app.value_or(AppPlan()).timeout),
+            .has_command = !options_.command.empty(),
+            .poll = [this] { return session_.poll(); },
+            .on_turn = [this] { session_.on_turn(); },
+            .copy_at = [this](int descriptor) { return session_.copy_at(descriptor); },
+            .take_report = take_report,
+            .record = [this](const serve::Input& input) { session_.record(input); },
+            .on_jobs = &LimitGuard::set_paused,
+            .run_clients = run_clients};
+}
+
+ExitCode SessionLoop::serve_all() {
+    interrupt_guard_.emplace();
+    ExitCode worst = ExitCode::kHeld;
+    do {
+        const auto judged = serve_cluster();
+        if (!judged) return worse_of(worst, judged.error());
+        worst = worse_of(worst, *judged);
+    } while (source_.is_resetting());
+    return with_command(worst);
+}
+
+sim::Result<ExitCode, ExitCode> SessionLoop::serve_cluster() {
+    StepTimer phases(common_.verbose);
+    // The name includes the port, so that simultaneous sessions use different folders.
+    std::string name =
+        fmt::format("{}-port{}", run_name(plan_.scenario, plan_.seed), header_.ports.front());
+    if (options_.virtual_time) name = run_name(plan_.scenario, plan_.seed) + "-virtual";
+    if (steering_.resets() > 0) name += fmt::format("-{}", steering_.resets() + 1);
+    auto folder = RunFolder::create(options_.out, name);
+    if (!folder) return sim::Failure(print_error(ExitCode::kCannotWrite, folder.error()));
+    plan_text_ = to_toml(plan_);
+    auto written = folder->write(kPlanFile, plan_text_);
+    // Update the `latest` link now, so that it does not point to an older verdict if this session
+    // is killed.
+    if (written && steering_.resets() == 0) written = folder->become_latest();
+    if (!written && !os::is_out_of_space(*folder->error()))
+        return sim::Failure(print_error(ExitCode::kCannotWrite, written.error()));
+
+    reproduce_ = "assize replay " + reports::for_shell(folder->path().string()) +
+                 policy_options(options_.caveats, options_.strict) + permission_options();
+    if (options_.virtual_time) reproduce_ = command_to_repeat(folder->path_of(kPlanFile));
+    header_.date_shift =
+        options_.virtual_time ? session_.elapsed() : os::date_shift_of_now() - boot_time_;
+    session_.open(folder->path_of(kSessionFile), header_);
+    clients_.emplace(header_, source_, serve::SendList::kWhileShort);
+    const auto is_brief = [this](const RunResult& result) {
+        return source_.is_resetting() && !steering_.reset_request().wants_report &&
+               exit_code_of(result) == ExitCode::kHeld &&
+               std::ranges::none_of(result.verdict.properties,
+                                    &checkers::PropertyVerdict::has_violation);
+    };
+    const auto attach_report = [this](auto&... parts) { live_report_.attach(parts...); };
+    LiveRun live_run =
+        run_live(served_,
+                 {.reproduce = reproduce_,
+                  .trace_file = folder->path_of(kTraceFile).string(),
+                  .history_file = folder->path_of(kHistoryFile).string(),
+                  .external_clients = &*clients_,
+                  .ends_itself = true,
+                  .limits = options_.limits,
+                  .caveats = options_.caveats,
+                  .on_trace = attach_report,
+                  .on_begin = attach_report,
+                  .is_brief = is_brief,
+                  .nodes_folder = folder->path_of(kNodesFolder),
+                  .strict = options_.strict,
+                  .before_verdict = std::bind_front(&SessionLoop::before_verdict, this)},
+                 common_);
+    if (!source_.is_resetting()) {
+        server_.reset();
+        client_config_.reset();
+        interrupt_guard_.reset();
+    }
+    phases.done("the session");
+    return report(*folder, live_run, phases);
+}
+
+/// Returns the command that repeats a session in virtual time, with the application.
+std::string SessionLoop::command_to_repeat(const std::string& plan_file) const {
+    std::string words = "assize serve " + reports::for_shell(plan_file) + " --virtual-time" +
+                        policy_options(options_.caveats, options_.strict) + permission_options();
+    if (options_.traffic) words += " --traffic";
+    if (options_.length) words += " --for " + reports::for_shell(*options_.length);
+    if (options_.stuck_after)
+        words += " --stuck-after " + reports::for_shell(*options_.stuck_after);
+    words += " --";
+    for (const std::string& each : options_.command) words += " " + reports::for_shell(each);
+    return words;
+}
+
+void SessionLoop::before_verdict(RunResult& result, checkers::Requirements& required,
+                                 checkers::OutsideEvidence& outside) {
+    requests_ += clients_->requests();
+    const bool is_of_test = steering_.reset_request().loss != serve::ResetRequest::Loss::kNotStated;
+    const bool was_used = options_.traffic || clients_->requests() > 0 || !result.steered.empty();
+    // A test suite resets the cluster around each test, which leaves some clusters unused. Such a
+    // cluster was not meant to test anything, so ignore its expectations.
+    if (!is_of_test && !was_used && (source_.is_resetting() || steering_.resets() > 0)) {
+        std::erase_if(result.errors,
+                      [](auto& each) { return each.kind == RunError::Kind::kIdleFault; });
+        required.expectations.clear();
+        required.has_limits = false;
+        outside.unknowns.clear();
+    }
+    if (is_of_test)
+        required.expects_loss =
+            steering_.reset_request().loss == serve::ResetRequest::Loss::kExpected;
+    // Do not report missing checks for a test. A test has its own assertions, and often has no
+    // scenario file to which a check could be added.
+    if (is_of_test && !plan_.app && outside.unknowns.empty()) outside.missing_checks.clear();
+    for (const std::string& each : session_.obstacles()) outside.unknowns.push_back(each);
+    if (source_.is_resetting() || options_.command.empty()) return;
+    outside.command_failure = session_.command_failure();
+    if (session_.was_interrupted()) outside.unknowns.emplace_back("the session was interrupted");
+    if (!has_run()) outside.unknowns.push_back(options_.command.front() + " sent no request");
+}
+
+/// Adds a test's expectation about lost records to the plan, so that a replay has the same result.
+void SessionLoop::save_expectations(const checkers::Verdict& verdict) {
+    if (steering_.reset_request().loss == serve::ResetRequest::Loss::kNotStated) return;
+    Plan plan = plan_;
+    for (const checkers::Expectation& each : verdict.expectations) {
+        if (each.caveat.empty()) plan.expect[each.property] = each.expected;
+    }
+    plan_text_ = to_toml(plan);
+}
+
+/// The report normally says "the scenario expects". If save_expectations() has added the
+/// expectation, this function rewords the report to name the test instead.
+std::string SessionLoop::page_for_test(std::string page) const {
+    constexpr std::string_view kOfScenario = "the scenario expects";
+    if (plan_text_ == to_toml(plan_)) return page;
+    for (std::size_t at = 0; (at = page.find(kOfScenario, at)) != page.npos;)
+        page.replace(at, kOfScenario.size(), "the test expects");
+    return page;
+}
+
+sim::Result<ExitCode, ExitCode> SessionLoop::report(RunFolder& folder, LiveRun& live_run,
+                                                    StepTimer& phases) {
+    RunResult& result = live_run.result;
+    save_expectations(result.verdict);
+    if (completed(plan_.security, plan_.cluster).clients().has_tls()) {
+        // The runner adds notes that the keystore settings have no effect in a simulation. Remove
+        // these notes, because this session has used the keystores for real TLS.
+        const std::string_view unread =
+            *reason_without_effect(model::config::Scope::kBroker, "ssl.keystore.location");
+        std::erase_if(result.notes,
+                      [&](const std::string& each) { return each.ends_with(unread); });
+    }
+    if (const auto behind = source_.behind_most(); behind >= sim::Duration::seconds(1)) {
+        result.notes.push_back(fmt::format(
+            "the cluster fell {} s behind real time, so its faults were late, and clients "
+            "may have timed out",
+            behind / sim::Duration::seconds(1)));
+    }
+    if (session_.file_error()) result.file_errors.push_back(*session_.file_error());
+    // Put the command's failure near the front, because the report shows only the first notes. A
+    // note about a limit stays first.
+    if (const auto& failure = session_.command_failure()) {
+        result.notes.insert(result.notes.begin() + (live_run.is_at_limit ? 1 : 0), failure->what);
+    }
+    auto written = folder.write(kPlanFile, plan_text_);
+    if (written) written = folder.become_latest();
+    if (!written) result.file_errors.push_back(written.error());
+    if (!result.has_verdict()) {
+        return sim::Failure(print_run_error(plan_, path_, result, reproduce_));
+    }
+    reports::RunSummary summary = summary_of(plan_, path_, result, reproduce_);
+    if (session_.was_interrupted()) summary.completed = false;
+    // Leave the exit code out of the report, because with_command() may still change it. That
+    // happens if the user's command has failed or has sent no request.
+    if (session_.command_failure() || (!options_.command.empty() && !has_run()))
+        summary.exit_code.reset();
+    const std::vector<FaultStatus> faults = clients_->faults();
+    for (std::size_t i = 0; plan_.app && i < faults.size(); ++i) {
+        if (faults[i].hits > 0) summary.faults_fired.push_back(static_cast<std::int64_t>(i + 1));
+    }
+    write_reports(folder, summary, live_run, plan_text_, phases);
+    if (!result.file_errors.empty())
+        print_error(ExitCode::kCannotWrite, result.file_errors.front());
+    const ExitCode judged = exit_code_of(result);
+    // If the run could not be saved, do not show a command to replay it.
+    if (summary.folder.empty()) summary.reproduce.clear();
+    if (!source_.is_resetting()) {
+        print_report(summary, live_run, common_);
+        return judged;
+    }
+    // With --json, print only the last cluster, because the output must be one JSON document.
+    if (!live_run.is_brief && !common_.json) print_report(summary, live_run, common_);
+    const auto code = static_cast<int>(judged);
+    session_.say(fmt::format("The cluster was reset. Its run is in {} (exit code {}).",
+                             summary.folder, code));
+    std::error_code ignored;
+    steering_.on_reset(
+        {.folder = std::filesystem::absolute(folder.path(), ignored).string(),
+         .exit_code = code,
+         .headline = reports::headline_of(result.verdict).line(),
+         .page = page_for_test(to_text(reports::run_document(summary, live_run.log))),
+         .verdict = reports::to_verdict_json(summary)});
+    return judged;
+}
+
+/// Returns the exit code of the session, which combines the result of the user's command with
+/// `judged`, the exit code of the verdicts.
+ExitCode SessionLoop::with_command(ExitCode judged) const {
+    const bool is_failure = worse_of(judged, ExitCode::kCannotWrite) == judged;
+    if (const auto& failure = session_.command_failure(); failure && failure->exit_status != 0) {
+        const auto status = static_cast<ExitCode>(failure->exit_status);
+        return print_error(is_failure ? judged : status, failure->what);
+    }
+    // If the user's command sent no Kafka request, the session fails even if faults were injected.
+    // A test whose Kafka client never connected must not pass.
+    if (is_failure || options_.command.empty() || has_run()) return judged;
+    return print_error(
+        ExitCode::kNothingRan,
+        fmt::format("nothing ran: {} sent no request to a broker; {}", options_.command.front(),
+                    session_.has_refused()
+                        ? "its connections were refused"
+                        : "does it use KAFKA_BOOTSTRAP_SERVERS? It also has to stay in the "
+                          "foreground, since its descendants end with it"));
+}
+
+}  // namespace
+
+ExitCode serve_session(const Plan& plan, const serve::SessionSecurity& security, ServedPorts open,
+                       const ServeOptions& options, const CommonOptions& common) {
+    const auto served = serve::with_listeners(plan, open.header);
+    if (!served) return print_error(ExitCode::kBadInput, served.error());
+    auto config = security.write_client_config(open.bootstrap_servers);
+    if (!config) return print_error(ExitCode::kCannotWrite, config.error());
+    if (*config && options.virtual_time) {
+        return print_error(ExitCode::kUsage,
+                           "--virtual-time does not support TLS or SASL, because their keys and "
+                           "nonces differ in each session; use real time");
+    }
+    return SessionLoop(plan, *served, std::move(open), security.of_sockets(), std::move(*config),
+                       options, common)
+        .serve_all();
+}
+
+}  // namespace assize::scenarios

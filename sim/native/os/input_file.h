@@ -1,0 +1,24 @@
+#pragma once
+
+#include <fstream>
+#include <string>
+
+#include "sim/result.h"
+
+namespace assize::os {
+
+// These functions read the user's input files. Error messages contain the file name and the
+// operating system's error.
+
+/// Opens a file for reading.
+/// Fails: The file does not exist, is not readable, or is a directory.
+sim::Result<std::ifstream, std::string> open_input(const std::string& path);
+
+/// Checks for a read error. Call this after reading the file.
+/// Fails: The file could not be read to its end.
+sim::Result<void, std::string> check_all_read(const std::ifstream& file, const std::string& path);
+
+/// Returns the content of a file.
+sim::Result<std::string, std::string> read_whole_file(const std::string& path);
+
+}  // namespace assize::os

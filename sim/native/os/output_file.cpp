@@ -1,0 +1,74 @@
+#include "sim/native/os/output_file.h"
+
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <cstring>
+#include <system_error>
+#include <utility>
+
+namespace assize::os {
+
+namespace fs = std::filesystem;
+
+namespace {
+
+std::string cannot_write(const fs::path& path) {
+    return fmt::format("cannot write {}: {}", path.string(), std::strerror(errno));
+}
+
+}  // namespace
+
+sim::Result<OutputFile, std::string> OutputFile::create(fs::path path) {
+    const fs::file_status status = fs::status(path);
+    fs::path written_to = path;
+    if (!fs::exists(status) || fs::is_regular_file(status)) written_to += ".part";
+    // A folder from somebody else may have a link with this name, which fopen() would follow.
+    if (std::error_code error;
+        written_to != path && fs::is_symlink(written_to, error) && !fs::remove(written_to, error))
+        return sim::Failure(cannot_write(path));
+    Stream stream(std::fopen(written_to.c_str(), "w"));
+    if (!stream) return sim::Failure(cannot_write(path));
+    return OutputFile(std::move(path), std::move(written_to), std::move(stream));
+}
+
+OutputFile::OutputFile(fs::path path, fs::path written_to, Stream stream)
+    : path_(std::move(path)), written_to_(std::move(written_to)), stream_(std::move(stream)) {}
+
+OutputFile::~OutputFile() {
+    if (stream_ && written_to_ != path_) std::remove(written_to_.c_str());
+}
+
+void OutputFile::append(std::string_view part) {
+    if (!part.empty()) std::fwrite(part.data(), 1, part.size(), stream_.get());
+}
+
+sim::Result<void, std::string> OutputFile::write(std::string_view content) {
+    append(content);
+    if (std::fflush(stream_.get()) != 0 || std::ferror(stream_.get()) != 0) {
+        return sim::Failure(cannot_write(path_));
+    }
+    if (written_to_ != path_ && std::rename(written_to_.c_str(), path_.c_str()) != 0) {
+        return sim::Failure(cannot_write(path_));
+    }
+    stream_.reset();
+    return {};
+}
+
+sim::Result<void, std::string> write_whole_file(const fs::path& path, std::string_view content) {
+    std::error_code error;
+    if (path.has_parent_path()) fs::create_directories(path.parent_path(), error);
+    if (error) {
+        return sim::Failure(
+            fmt::format("cannot make {}: {}", path.parent_path().string(), error.message()));
+    }
+    auto file = TRY(OutputFile::create(path));
+    return file.write(content);
+}
+
+bool is_out_of_space(std::string_view error) {
+    const auto is_cause = [&](int number) { return error.ends_with(std::strerror(number)); };
+    return is_cause(ENOSPC) || is_cause(EDQUOT) || is_cause(EFBIG);
+}
+
+}  // namespace assize::os

@@ -1,0 +1,164 @@
+#include "sim/native/supervisor/calls/call.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <array>
+#include <cerrno>
+#include <cstdlib>
+#include <deque>
+#include <map>
+
+#include "sim/native/os/input_file.h"
+
+namespace assize::supervisor {
+
+namespace {
+
+constexpr std::array kArgumentRegisters{&Registers::rdi, &Registers::rsi, &Registers::rdx,
+                                        &Registers::r10, &Registers::r8,  &Registers::r9};
+
+/// A thread that polls in a loop sleeps longer after each call, up to this time. Otherwise, an idle
+/// second would cost tens of thousands of calls.
+constexpr sim::Duration kLongestNap = sim::Duration::microseconds(500);
+
+const std::map<std::int64_t, CallRow>& call_table() {
+    static const auto kTable = [] {
+        std::map<std::int64_t, CallRow> table;
+        for (const auto rows : {waiting_calls, process_calls, machine_calls, socket_calls,
+                                file_calls, transfer_calls}) {
+            for (const CallRow& row : rows()) table.emplace(row.number, row);
+        }
+        return table;
+    }();
+    return kTable;
+}
+
+}  // namespace
+
+Call::Call(sim::Fiber& own_fiber, Guest& own_guest, Thread& own_thread)
+    : fiber(own_fiber),
+      guest(own_guest),
+      thread(own_thread),
+      memory(own_thread.tracee),
+      registers_(memory.registers()) {}
+
+std::int64_t Call::operator[](std::size_t index) const {
+    return registers_.*kArgumentRegisters[index];
+}
+
+os::OwnedDescriptor Call::duplicate(std::int64_t descriptor) const {
+    return os::OwnedDescriptor(
+        static_cast<int>(syscall(SYS_pidfd_getfd, thread.process.pidfd.get(), descriptor, 0)));
+}
+
+std::int64_t Call::execute(std::initializer_list<Change> changes) {
+    if (memory.id() == 0) return -EINTR;  // The thread has ended while it waited.
+    Registers changed = registers_;
+    for (const Change& change : changes) changed.*kArgumentRegisters[change.index] = change.value;
+    if (changes.size() > 0) memory.set_registers(changed);
+    was_executed_ = true;
+    if (memory.step() == Stop::kStep) return memory.registers().rax;
+    end_process(guest, thread.process);
+    return -EINTR;
+}
+
+Answer Call::repeat() {
+    registers_.rip -= 2;  // The length of the instruction `syscall`.
+    return number();
+}
+
+void Call::set_result(std::int64_t result) {
+    Registers changed = registers_;
+    changed.rax = result;
+    if (!was_executed_) changed.orig_rax = -1;  // Makes the kernel skip the call.
+    memory.set_registers(changed);
+}
+
+// A stopped thread takes no signal, so the supervisor has to look for pending ones.
+bool Call::has_signal(std::int64_t mask) {
+    if (memory.id() == 0) return true;
+    if (!thread.may_have_signal && mask == 0) return false;
+    const std::string status = os::read_whole_file(memory.proc("status")).value_or("");
+    const auto set = [&](std::string_view name) {
+        return std::strtoull(status_field(status, name).c_str(), nullptr, 16);
+    };
+    constexpr unsigned long long kIgnoredByDefault =
+        1 << (SIGCHLD - 1) | 1 << (SIGURG - 1) | 1 << (SIGWINCH - 1) | 1 << (SIGCONT - 1);
+    const auto blocked = mask != 0 ? memory.read<unsigned long long>(mask) : set("SigBlk");
+    const auto ignored = set("SigIgn") | (kIgnoredByDefault & ~set("SigCgt"));
+    return thread.may_have_signal = ((set("SigPnd") | set("ShdPnd")) & ~blocked & ~ignored) != 0;
+}
+
+Waited Call::wait(sim::Deadline deadline, const std::function<bool()>& is_ready,
+                  std::int64_t mask) {
+    if (deadline.instant() > fiber.now()) {
+        thread.idle_calls = 0;
+    } else {
+        const auto nap = sim::Duration::microseconds(1 << std::min(thread.idle_calls++, 20));
+        deadline = fiber.after(std::min(nap, kLongestNap));
+    }
+    for (bool is_over = false;;
+         is_over = thread.woken.wait(fiber, deadline) != sim::Wake::kSignalled) {
+        if (is_ready()) {
+            thread.idle_calls = 0;
+            return Waited::kReady;
+        }
+        if (has_signal(mask)) return Waited::kInterrupted;
+        if (is_over) return Waited::kTimedOut;
+    }
+}
+
+Waited Call::wait(sim::Deadline deadline, std::vector<pollfd> descriptors, std::int64_t mask) {
+    std::erase_if(descriptors, [](const pollfd& each) { return each.fd < 0; });
+    std::vector<os::OwnedDescriptor> copies;
+    for (pollfd& each : descriptors) {
+        each.fd = copies.emplace_back(duplicate(each.fd)).get();
+        if (each.fd < 0) return Waited::kReady;
+    }
+    std::deque<EventLoop::Watch> watches;
+    const auto is_ready = [&] {
+        if (poll(descriptors.data(), descriptors.size(), 0) > 0) return true;
+        while (watches.size() < copies.size())
+            watches.emplace_back(guest.supervisor.loop, copies[watches.size()].get(),
+                                 &thread.woken);
+        return false;
+    };
+    return wait(deadline, is_ready, mask);
+}
+
+bool Call::await_descriptor(const os::OwnedDescriptor& copy, short events) {
+    if ((fcntl(copy.get(), F_GETFL) & O_NONBLOCK) != 0) return true;
+    timeval limit{};
+    socklen_t size = sizeof limit;
+    getsockopt(copy.get(), SOL_SOCKET, events == POLLIN ? SO_RCVTIMEO : SO_SNDTIMEO, &limit, &size);
+    const auto time =
+        sim::Duration::seconds(limit.tv_sec) + sim::Duration::microseconds(limit.tv_usec);
+    const auto deadline =
+        time == sim::Duration::zero() ? sim::Deadline::never() : fiber.after(time);
+    // After a signal, the real call does not block either.
+    return wait(deadline, {{as_int(0), events, 0}}) != Waited::kTimedOut;
+}
+
+std::vector<int> trapped_calls() {
+    std::vector<int> numbers;
+    for (const auto& [number, row] : call_table()) numbers.push_back(row.number);
+    return numbers;
+}
+
+const CallRow& row_of_call(std::int64_t number) {
+    static constexpr CallRow kOther{-1, "unknown", reject_call};
+    const auto found = call_table().find(number);
+    return found == call_table().end() ? kOther : found->second;
+}
+
+Answer reject_call(Call& call) {
+    call.guest.report(fmt::format("made the system call {}, which is not supported",
+                                  row_of_call(call.number()).name));
+    return -ENOSYS;
+}
+
+}  // namespace assize::supervisor

@@ -1,0 +1,257 @@
+// The system calls that create, rename, delete and sync files. See mirrored_file.h.
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/statfs.h>
+
+#include <sys/mman.h>
+#include <algorithm>
+#include <cerrno>
+#include <cstdlib>
+#include <cstring>
+#include <fstream>
+#include <map>
+
+#include "sim/disk/disk.h"
+#include "sim/host.h"
+#include "sim/native/supervisor/calls/mirrored_file.h"
+#include "sim/native/supervisor/clock_page.h"
+#include "sim/native/supervisor/disk_copy.h"
+
+namespace assize::supervisor {
+
+namespace {
+
+using DiskPath = std::optional<std::string>;
+
+template <class Value>
+Answer execute_if(const sim::Result<Value, sim::DiskError>& simulated) {
+    return simulated ? kExecute : failure_of(simulated.error());
+}
+
+/// Converts an absolute path in the sandbox. Returns std::nullopt if it is not on the simulated
+/// disk.
+DiskPath on_disk(const Call& call, const std::filesystem::path& path) {
+    const std::string& folder = call.guest.disk_folder;
+    std::string text = (path / "").lexically_normal();
+    if (folder.empty() || !text.starts_with(folder + "/")) return std::nullopt;
+    if (text.size() > folder.size() + 1) text.pop_back();
+    return text.substr(folder.size());
+}
+
+std::filesystem::path path_of_descriptor(const Call& call, int descriptor) {
+    std::error_code ignored;
+    const std::string link = descriptor == AT_FDCWD ? "cwd" : fmt::format("fd/{}", descriptor);
+    return std::filesystem::read_symlink(call.memory.proc(link), ignored);
+}
+
+/// Converts the path in an argument. A relative path starts at the descriptor `folder`.
+DiskPath path_in(const Call& call, std::size_t argument, int folder = AT_FDCWD) {
+    if (call.guest.disk_folder.empty()) return std::nullopt;
+    const std::filesystem::path path = call.memory.read_text(call[argument]);
+    return on_disk(call, path.is_absolute() ? path : path_of_descriptor(call, folder) / path);
+}
+
+/// Converts the path of a call such as openat(), whose previous argument is the folder.
+DiskPath path_at(const Call& call, std::size_t argument) {
+    return path_in(call, argument, call.as_int(argument - 1));
+}
+
+std::string real_path(const Call& call, const std::string& path) {
+    return call.memory.proc("root") + call.guest.disk_folder + path;
+}
+
+std::pair<dev_t, ino_t> inode_of(const Call& call, const std::string& path) {
+    struct stat status{};
+    stat(real_path(call, path).c_str(), &status);
+    return {status.st_dev, status.st_ino};
+}
+
+bool is_folder(const Call& call, const std::string& path) {
+    const auto status = call.fiber.host().disk().stat(path);
+    return status && status->kind == sim::PathKind::kDirectory;
+}
+
+/// Returns true for the files of /proc and /sys, except those that only describe the process
+/// itself.
+bool reveals_machine(std::string_view path) {
+    for (const char* own : {"exe", "maps", "fd", "cwd", "cmdline", "environ"}) {
+        if (path.starts_with(std::string("/proc/self/") + own)) return false;
+    }
+    return path.starts_with("/proc/") || path.starts_with("/sys/");
+}
+
+/// `name` is the argument with the path. If it is 1, the path is relative to the first argument.
+Answer open_file(Call& call, std::size_t name, std::int64_t flags) {
+    call.written = call.memory.read_text(call[name]);
+    // Such a file appears to be empty. Even the length of a number in it can decide when a garbage
+    // collection starts.
+    if (reveals_machine(call.written)) return call.execute({{name, address_of_null_device()}});
+    const DiskPath path = name == 0 ? path_in(call, 0) : path_at(call, 1);
+    if (!path) return kExecute;
+    sim::Disk& disk = call.fiber.host().disk();
+    if ((flags & O_DIRECTORY) != 0) return execute_if(disk.list(call.fiber, *path));
+    if (is_folder(call, *path)) return kExecute;
+    const bool is_changed = !disk.exists(*path) || (flags & O_TRUNC) != 0;
+    const auto mode = (flags & O_CREAT) == 0  ? sim::OpenMode::kExisting
+                      : (flags & O_EXCL) == 0 ? sim::OpenMode::kCreateIfMissing
+                                              : sim::OpenMode::kCreateNew;
+    auto simulated = disk.open(call.fiber, *path, mode);
+    if (!simulated) return failure_of(simulated.error());
+    if ((flags & O_TRUNC) != 0) {
+        if (const Answer failed = execute_if(simulated->truncate(call.fiber, 0))) return failed;
+    }
+    const std::int64_t descriptor = call.execute();
+    if (descriptor < 0) return descriptor;
+    const OpenFile opened(call, descriptor);
+    call.guest.files[{opened.status.st_dev, opened.status.st_ino}] =
+        std::make_shared<sim::File>(std::move(*simulated));
+    if (is_changed) opened.touch(call);
+    return descriptor;
+}
+
+Answer make_folder(Call& call, const DiskPath& path) {
+    sim::Disk& disk = call.fiber.host().disk();
+    // In these two cases the real call fails, but the simulated disk would not.
+    if (!path || disk.exists(*path) ||
+        !disk.exists(std::filesystem::path(*path).parent_path().string()))
+        return kExecute;
+    return execute_if(disk.create_directory(call.fiber, *path));
+}
+
+Answer remove_entry(Call& call, const DiskPath& path, bool must_be_folder) {
+    if (!path || is_folder(call, *path) != must_be_folder) return kExecute;
+    const Answer answer = execute_if(call.fiber.host().disk().unlink(call.fiber, *path));
+    if (answer == kExecute) call.guest.files.erase(inode_of(call, *path));
+    return answer;
+}
+
+Answer rename_entry(Call& call, const DiskPath& from, const DiskPath& to) {
+    if (!from || !to) return from || to ? -EXDEV : kExecute;
+    const Answer answer = execute_if(call.fiber.host().disk().rename(call.fiber, *from, *to));
+    if (answer == kExecute && from != to) call.guest.files.erase(inode_of(call, *to));
+    return answer;
+}
+
+Answer truncate_file(Call& call) {
+    const OpenFile file(call, call[0]);
+    if (!file.simulated) return kExecute;
+    if (const Answer failed = execute_if(file.simulated->truncate(call.fiber, call[1])))
+        return failed;
+    const std::int64_t result = call.execute();
+    file.touch(call);
+    return result;
+}
+
+// The real files are never synced, because only the simulated disk decides what is durable.
+Answer sync_file(Call& call) {
+    const OpenFile file(call, call[0]);
+    if (file.simulated) return execute_if(file.simulated->sync(call.fiber)).value_or(0);
+    const DiskPath path = on_disk(call, path_of_descriptor(call, call.as_int(0)));
+    if (!path || !S_ISDIR(file.status.st_mode)) return 0;
+    return execute_if(call.fiber.host().disk().sync_directory(call.fiber, *path)).value_or(0);
+}
+
+/// Departs: Writes to a mapped file reach the simulated disk only in this call. A power loss
+/// therefore loses all later ones.
+Answer sync_mapping(Call& call) {
+    std::ifstream maps(call.memory.proc("maps"));
+    for (std::string line; std::getline(maps, line);) {
+        const std::int64_t end = std::strtoll(&line[line.find('-') + 1], nullptr, 16);
+        if (end <= call[0]) continue;
+        const DiskPath path = on_disk(call, line.substr(std::min(line.find('/'), line.size())));
+        const auto found = call.guest.files.find(inode_of(call, path.value_or("")));
+        if (!path || found == call.guest.files.end()) break;
+        const std::shared_ptr<sim::File> file = found->second;
+        return execute_if(sync_from_real_file(call.fiber, real_path(call, *path), *file))
+            .value_or(0);
+    }
+    return 0;
+}
+
+/// Chooses the address of a mapped file. The kernel's choice would depend on the file system, since
+/// only some align large files for huge pages. See also SupervisorOptions::separates_stacks.
+Answer map_file(Call& call) {
+    constexpr std::int64_t kFirstAddress = 0x5000'0000'0000, kHugePage = 2 << 20;
+    constexpr std::int64_t kFirstStack = 0x6000'0000'0000;
+    const bool is_stack =
+        (call[3] & MAP_STACK) != 0 && call.guest.supervisor.options.separates_stacks;
+    const bool is_large_file = (call[3] & MAP_ANONYMOUS) == 0 && call[1] >= kHugePage;
+    if (call[0] != 0 || (!is_stack && !is_large_file)) return kExecute;
+    std::int64_t& used = is_stack ? call.guest.bytes_of_stacks : call.guest.bytes_mapped;
+    const std::int64_t address = (is_stack ? kFirstStack : kFirstAddress) + used;
+    used += (call[1] / kHugePage + 1) * kHugePage;
+    return call.execute({{0, address}});
+}
+
+Answer describe_file_system(Call& call) {
+    if (!path_in(call, 0)) return kExecute;
+    const sim::Disk& disk = call.fiber.host().disk();
+    struct statfs answer{};
+    answer.f_bsize = answer.f_frsize = 4096;
+    answer.f_blocks = static_cast<fsblkcnt_t>(disk.capacity_bytes() / 4096);
+    answer.f_bfree = answer.f_bavail = static_cast<fsblkcnt_t>(disk.free_bytes() / 4096);
+    call.memory.write(call[1], answer);
+    return 0;
+}
+
+/// Sorts the entries that the call returns, because their order depends on the file system.
+/// Departs: A folder that needs several calls is sorted only within each call.
+Answer list_folder(Call& call) {
+    const std::int64_t size = call.execute();
+    const std::string listed =
+        call.memory.read_bytes(call[1], static_cast<std::size_t>(std::max(size, 0L)));
+    std::map<std::string_view, std::string_view> by_name;
+    for (std::string_view rest = listed; !rest.empty();) {
+        std::uint16_t length = 0;
+        std::memcpy(&length, &rest[offsetof(dirent64, d_reclen)], sizeof length);
+        if (length == 0) break;
+        by_name[&rest[offsetof(dirent64, d_name)]] = rest.substr(0, length);
+        rest.remove_prefix(length);
+    }
+    std::string sorted;
+    for (const auto& [name, entry] : by_name) sorted += entry;
+    call.memory.write_bytes(call[1], sorted);
+    return size;
+}
+
+Answer reject_on_disk(Call& call, bool is_on_disk) {
+    return is_on_disk ? reject_call(call) : kExecute;
+}
+
+}  // namespace
+
+std::vector<CallRow> file_calls() {
+    using C = Call&;
+    return {
+        {2, "open", [](C c) { return open_file(c, 0, c[1]); }},
+        {257, "openat", [](C c) { return open_file(c, 1, c[2]); }},
+        {85, "creat", [](C c) { return open_file(c, 0, O_CREAT | O_TRUNC); }},
+        {83, "mkdir", [](C c) { return make_folder(c, path_in(c, 0)); }},
+        {258, "mkdirat", [](C c) { return make_folder(c, path_at(c, 1)); }},
+        {87, "unlink", [](C c) { return remove_entry(c, path_in(c, 0), false); }},
+        {84, "rmdir", [](C c) { return remove_entry(c, path_in(c, 0), true); }},
+        {263, "unlinkat", [](C c) { return remove_entry(c, path_at(c, 1), c.as_int(2) != 0); }},
+        {82, "rename", [](C c) { return rename_entry(c, path_in(c, 0), path_in(c, 1)); }},
+        {264, "renameat", [](C c) { return rename_entry(c, path_at(c, 1), path_at(c, 3)); }},
+        {77, "ftruncate", truncate_file},
+        {74, "fsync", sync_file},
+        {75, "fdatasync", sync_file},
+        {9, "mmap", map_file},
+        {26, "msync", sync_mapping},
+        {137, "statfs", describe_file_system},
+        {217, "getdents64", list_folder},
+        // The simulated disk has no counterpart of these calls.
+        {76, "truncate", [](C c) { return reject_on_disk(c, path_in(c, 0).has_value()); }},
+        {86, "link", [](C c) { return reject_on_disk(c, path_in(c, 1).has_value()); }},
+        {88, "symlink", [](C c) { return reject_on_disk(c, path_in(c, 1).has_value()); }},
+        {265, "linkat", [](C c) { return reject_on_disk(c, path_at(c, 3).has_value()); }},
+        {266, "symlinkat", [](C c) { return reject_on_disk(c, path_at(c, 2).has_value()); }},
+        {316, "renameat2", [](C c) { return reject_on_disk(c, path_at(c, 1) || path_at(c, 3)); }},
+        {285, "fallocate", [](C c) { return reject_on_disk(c, !!OpenFile(c, c[0]).simulated); }},
+        {437, "openat2", reject_call},
+    };
+}
+
+}  // namespace assize::supervisor

@@ -1,0 +1,146 @@
+// The system calls that read from or write to a descriptor.
+
+#include <fcntl.h>
+#include <sys/socket.h>
+#include <sys/sysmacros.h>
+#include <sys/uio.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <climits>
+
+#include "sim/native/supervisor/calls/mirrored_file.h"
+
+namespace assize::supervisor {
+
+namespace {
+
+/// An iovec in the thread's memory.
+struct Buffer {
+    std::int64_t address;
+    std::int64_t size;
+};
+
+struct Transfer {
+    std::vector<Buffer> buffers;
+    std::int64_t offset = -1;  // -1 means the descriptor's own position.
+    std::int64_t flags = 0;    // Such as MSG_DONTWAIT.
+};
+
+std::vector<Buffer> one_buffer(const Call& call) {
+    return {{call[1], std::clamp<std::int64_t>(call[2], 0, INT_MAX)}};
+}
+
+std::vector<Buffer> buffers_at(const Call& call, std::int64_t address, std::int64_t count) {
+    std::vector<Buffer> buffers;
+    for (std::int64_t i = 0; i < std::min<std::int64_t>(count, IOV_MAX); ++i) {
+        Buffer& added = buffers.emplace_back(call.memory.read<Buffer>(address + 16 * i));
+        added.size = std::clamp<std::int64_t>(added.size, 0, INT_MAX);
+    }
+    return buffers;
+}
+
+std::vector<Buffer> buffers_of_message(const Call& call) {
+    const auto list = call.memory.read<Buffer>(call[1] + std::int64_t{offsetof(msghdr, msg_iov)});
+    return buffers_at(call, list.address, list.size);
+}
+
+bool can_block(const OpenFile& file, const Transfer& transfer) {
+    // An eventfd has no file type.
+    const mode_t type = file.status.st_mode & S_IFMT;
+    return (type == S_IFSOCK || type == S_IFIFO || type == 0) &&
+           (transfer.flags & MSG_DONTWAIT) == 0;
+}
+
+std::int64_t position_of(const OpenFile& file, std::int64_t offset) {
+    return offset >= 0 ? offset : lseek(file.copy.get(), 0, SEEK_CUR);
+}
+
+/// Lets the simulated disk delay or reject a read. The bytes come from the real file.
+Answer rehearse_read(Call& call, const OpenFile& file, std::int64_t offset, std::int64_t size) {
+    if (!file.simulated) return kExecute;
+    std::vector<std::byte> ignored(
+        static_cast<std::size_t>(std::clamp(size, 0L, file.status.st_size)));
+    const auto read = file.simulated->pread(call.fiber, position_of(file, offset), ignored);
+    return read ? kExecute : failure_of(read.error());
+}
+
+Answer read_from(Call& call, const Transfer& transfer) {
+    const OpenFile file(call, call[0]);
+    const dev_t device = S_ISCHR(file.status.st_mode) ? file.status.st_rdev : 0;
+    const bool is_random = device == makedev(1, 8) || device == makedev(1, 9);
+    if (is_random && !transfer.buffers.empty())
+        return give_random_bytes(call, transfer.buffers[0].address, transfer.buffers[0].size);
+    if (can_block(file, transfer))
+        return call.await_descriptor(file.copy, POLLIN) ? kExecute : -EAGAIN;
+    std::int64_t size = 0;
+    for (const Buffer& each : transfer.buffers) size += each.size;
+    return rehearse_read(call, file, transfer.offset, size);
+}
+
+/// Departs: A blocking write returns as soon as the pipe or socket is full, as it does after a
+/// signal.
+Answer write_to_stream(Call& call, const OpenFile& file) {
+    const int flags = fcntl(file.copy.get(), F_GETFL);
+    if ((flags & O_NONBLOCK) != 0) return kExecute;
+    if (!call.await_descriptor(file.copy, POLLOUT)) return -EAGAIN;
+    fcntl(file.copy.get(), F_SETFL, flags | O_NONBLOCK);
+    const std::int64_t result = call.execute();
+    fcntl(file.copy.get(), F_SETFL, flags);
+    return result == -EAGAIN ? call.repeat() : result;
+}
+
+Answer write_to(Call& call, const Transfer& transfer) {
+    for (const Buffer& each : transfer.buffers)
+        call.written += call.memory.read_bytes(each.address, static_cast<std::size_t>(each.size));
+    const OpenFile file(call, call[0]);
+    if (S_ISSOCK(file.status.st_mode) && note_name_query(call, file.copy)) return -ECONNREFUSED;
+    if (can_block(file, transfer)) return write_to_stream(call, file);
+    if (!file.simulated) return kExecute;
+    const int flags = fcntl(file.copy.get(), F_GETFL);
+    if ((flags & O_ACCMODE) == O_RDONLY) return kExecute;
+    const auto bytes = std::as_bytes(std::span(call.written));
+    auto done = (flags & O_APPEND) != 0
+                    ? file.simulated->append(call.fiber, bytes)
+                    : file.simulated->pwrite(call.fiber, position_of(file, transfer.offset), bytes);
+    if (!done) return failure_of(done.error());
+    const std::int64_t result = call.execute();
+    file.touch(call);
+    if ((flags & O_DSYNC) != 0) done = file.simulated->sync(call.fiber);
+    return done ? result : failure_of(done.error());
+}
+
+Answer send_file(Call& call) {
+    const OpenFile to(call, call[0]);
+    if (to.simulated) return -EINVAL;  // Programs then copy the bytes themselves.
+    const std::int64_t offset = call[2] != 0 ? call.memory.read<std::int64_t>(call[2]) : -1;
+    if (const Answer failed = rehearse_read(call, OpenFile(call, call[1]), offset, call[3]))
+        return failed;
+    return can_block(to, {}) ? write_to_stream(call, to) : kExecute;
+}
+
+}  // namespace
+
+std::vector<CallRow> transfer_calls() {
+    using C = Call&;
+    return {
+        {0, "read", [](C c) { return read_from(c, {one_buffer(c)}); }},
+        {17, "pread64", [](C c) { return read_from(c, {one_buffer(c), c[3]}); }},
+        {19, "readv", [](C c) { return read_from(c, {buffers_at(c, c[1], c[2])}); }},
+        {295, "preadv", [](C c) { return read_from(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
+        {45, "recvfrom", [](C c) { return read_from(c, {{}, -1, c[3]}); }},
+        {47, "recvmsg", [](C c) { return read_from(c, {{}, -1, c[2]}); }},
+        {1, "write", [](C c) { return write_to(c, {one_buffer(c)}); }},
+        {18, "pwrite64", [](C c) { return write_to(c, {one_buffer(c), c[3]}); }},
+        {20, "writev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2])}); }},
+        {296, "pwritev", [](C c) { return write_to(c, {buffers_at(c, c[1], c[2]), c[3]}); }},
+        {44, "sendto", [](C c) { return write_to(c, {one_buffer(c), -1, c[3]}); }},
+        {46, "sendmsg", [](C c) { return write_to(c, {buffers_of_message(c), -1, c[2]}); }},
+        {40, "sendfile", send_file},
+        {275, "splice", reject_call},
+        {327, "preadv2", reject_call},
+        {328, "pwritev2", reject_call},
+    };
+}
+
+}  // namespace assize::supervisor

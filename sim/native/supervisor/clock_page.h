@@ -1,0 +1,39 @@
+#pragma once
+
+// A program normally reads the time through the vDSO, without a system call. These functions give
+// it a vDSO that returns the clocks of its simulated host instead. Unlike LD_PRELOAD, this also
+// works for static programs.
+
+#include <cstdint>
+#include <ctime>
+
+#include "sim/fiber.h"
+#include "sim/native/supervisor/tracee.h"
+#include "sim/random.h"
+
+namespace assize::supervisor {
+
+/// The address of the text "/dev/null" in a program that has the clock page.
+std::int64_t address_of_null_device();
+
+timespec to_timespec(sim::Duration time);
+
+/// Returns the reading of a POSIX clock on the fiber's host. A clock of CPU time advances at a
+/// fixed fraction of the monotonic clock's rate.
+sim::Duration read_clock(const sim::Fiber& fiber, int clock);
+
+/// Maps the clock page into a new program, and replaces its vDSO and the random bytes in its
+/// auxiliary vector. Returns false if the process was killed in the meantime.
+/// Requires: The last stop was Stop::kExec.
+bool install_clock_page(Tracee& tracee, sim::Random& random);
+
+/// Writes the current time to the clock page. It stands still until the next call. A thread that
+/// reads it very often makes a real system call, so a loop that watches the clock still ends.
+void update_clock_page(const Tracee& tracee, const sim::Fiber& fiber);
+
+/// If the thread has stopped at rdtsc or rdtscp, executes that instruction with a counter of 1 GHz
+/// and returns true.
+/// Requires: The last stop was Stop::kSignal.
+bool emulate_time_stamp_counter(const Tracee& tracee, const sim::Fiber& fiber);
+
+}  // namespace assize::supervisor

@@ -1,0 +1,64 @@
+#include "sim/native/supervisor/guest.h"
+
+#include <fmt/format.h>
+#include <sys/syscall.h>
+
+#include <algorithm>
+#include <ctime>
+
+namespace assize::supervisor {
+
+std::ptrdiff_t Process::living_threads() const {
+    return std::ranges::count_if(threads, [](const Thread& each) { return each.tracee.id() != 0; });
+}
+
+void Guest::report(std::string_view what) const {
+    supervisor.unsupported.insert(fmt::format("{} {}", name, what));
+}
+
+Process& add_process(Guest& guest, pid_t id) {
+    guest.processes.push_back(
+        {id, os::OwnedDescriptor(static_cast<int>(syscall(SYS_pidfd_open, id, 0)))});
+    return guest.processes.back();
+}
+
+void end_process(Guest& guest, Process& process) {
+    if (std::exchange(process.has_ended, true)) return;
+    // The first process cannot end before the others have been reaped.
+    if (&process == &guest.processes.front()) {
+        for (Process& other : guest.processes) end_process(guest, other);
+    }
+    timespec used{};
+    if (clockid_t clock{}; clock_getcpuclockid(process.id, &clock) == 0)
+        clock_gettime(clock, &used);
+    guest.supervisor.cpu_time +=
+        sim::Duration::seconds(used.tv_sec) + sim::Duration::nanoseconds(used.tv_nsec);
+    syscall(SYS_pidfd_send_signal, process.pidfd.get(), SIGKILL, nullptr, 0);
+    for (auto thread = process.threads.rbegin(); thread != process.threads.rend(); ++thread) {
+        thread->tracee.reap();
+        thread->woken.notify_all();
+    }
+    process.pidfd = os::OwnedDescriptor();
+    guest.changed.notify_all();
+    announce_signal(guest);  // Its parent gets SIGCHLD.
+}
+
+void announce_signal(Guest& guest) {
+    for (Process& process : guest.processes) {
+        for (Thread& thread : process.threads) {
+            thread.may_have_signal = true;
+            thread.woken.notify_all();
+        }
+    }
+}
+
+void wake_changed_futexes(Process& process) {
+    std::erase_if(process.futex_waiters, [](const FutexWaiter& waiter) {
+        Thread& thread = *waiter.thread;
+        if (thread.tracee.read<std::uint32_t>(waiter.address) == waiter.expected) return false;
+        thread.woken.notify_all();
+        return true;
+    });
+}
+
+}  // namespace assize::supervisor

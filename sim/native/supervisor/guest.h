@@ -1,0 +1,97 @@
+#pragma once
+
+// The supervisor's view of one running program. Only this folder includes this file.
+
+#include <sys/types.h>
+
+#include <cstdint>
+#include <list>
+#include <map>
+#include <memory>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "sim/disk/file.h"
+#include "sim/native/os/owned_descriptor.h"
+#include "sim/native/supervisor/supervisor.h"
+#include "sim/native/supervisor/tracee.h"
+#include "sim/random.h"
+#include "sim/sync/condition.h"
+
+namespace assize::supervisor {
+
+struct Process;
+
+struct Thread {
+    Thread(Tracee traced, Process& owner, const std::string& name)
+        : tracee(traced), process(owner), number(name), label(name) {}
+
+    Tracee tracee;
+    Process& process;
+    std::string number;  // For example "broker-1/37".
+    std::string label;   // The number, followed by the name that the thread has given itself.
+    sim::Condition woken = {};
+    /// True if a signal was sent since the thread last found that none is pending for it.
+    bool may_have_signal = false;
+    /// The number of calls in a row that neither waited nor found anything to do.
+    int idle_calls = 0;
+};
+
+struct FutexWaiter {
+    Thread* thread;
+    std::int64_t address;
+    std::uint32_t expected;
+};
+
+struct Process {
+    pid_t id;
+    os::OwnedDescriptor pidfd;
+    std::list<Thread> threads = {};  // Oldest first. Threads that have ended stay in the list.
+    std::vector<FutexWaiter> futex_waiters = {};  // In the order in which they began to wait.
+    /// False while the process is still a copy of the supervisor, without a clock page.
+    bool runs_program = false;
+    bool has_called_exec = false;
+    bool has_ended = false;
+
+    std::ptrdiff_t living_threads() const;
+};
+
+struct Guest {
+    Supervisor& supervisor;
+    const std::string name;
+    const std::string disk_folder;  // See Program.
+    sim::Random costs;
+    sim::Random entropy;
+
+    /// The processes in the order of their start. start_sandbox() creates the first one.
+    std::list<Process> processes = {};
+    sim::Condition changed = {};  // Notified when a process calls exec or ends.
+    int exit_status = 0;
+    int threads_started = 0;
+    std::uint16_t ports_chosen = 0;
+    std::int64_t bytes_mapped = 0;
+    std::int64_t bytes_of_stacks = 0;
+    std::int64_t connections = 0;
+    /// The number of calls since all threads last waited, and the time of the latest call.
+    std::int64_t calls_in_a_row = 0;
+    sim::Duration called_at = sim::Duration::zero();
+    /// The simulated files that belong to real files, by device and inode.
+    std::map<std::pair<dev_t, ino_t>, std::shared_ptr<sim::File>> files = {};
+
+    /// Adds a sentence to Supervisor::unsupported. `what` continues the name of the program.
+    void report(std::string_view what) const;
+};
+
+Process& add_process(Guest& guest, pid_t id);
+/// Kills the process unless it has ended, and waits for it. The first process takes all the others
+/// with it.
+void end_process(Guest& guest, Process& process);
+
+/// Makes each thread check whether it has a signal before it goes on waiting.
+void announce_signal(Guest& guest);
+/// Wakes the threads whose futex no longer has the value that they expect. This covers the wake-ups
+/// that cannot be matched by address: those from another process, and those from the kernel.
+void wake_changed_futexes(Process& process);
+
+}  // namespace assize::supervisor

@@ -1,0 +1,51 @@
+#pragma once
+
+#include <sys/types.h>
+
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <span>
+#include <string>
+#include <vector>
+
+#include "sim/result.h"
+
+namespace assize::supervisor {
+
+/// The folder in which a program sees Sandbox::mounts. It hides the machine's folder of that name.
+inline constexpr const char* kMountFolder = "/srv";
+
+/// A program and everything that it sees of the machine, apart from the machine's other files.
+///
+/// The program runs as root of its own user namespace. Its process ids, host name, environment,
+/// resource limits and memory layout are the same on every start and for every user. It has no
+/// network interface except the loopback interface.
+struct Sandbox {
+    /// The program and its arguments. A name without a slash is searched in this process's PATH.
+    std::vector<std::string> command;
+    /// The whole environment, as entries of the form NAME=VALUE.
+    std::vector<std::string> environment = {};
+    /// The files and folders that the program sees as kMountFolder/NAME, by NAME. The program's
+    /// behaviour then does not depend on where they really are.
+    std::map<std::string, std::filesystem::path> mounts = {};
+    std::string working_folder = "/";  // As the program sees it.
+    /// The file to which standard output and standard error are appended.
+    std::filesystem::path output = "/dev/null";
+    /// The number of process ids that are skipped. The program's id is this number plus 2.
+    int skipped_process_ids = 0;
+};
+
+/// Starts the first process of the sandbox, and returns its id. The process is stopped, and this
+/// thread traces it and all its descendants. They stop at each system call in `trapped`. When it is
+/// resumed, the process starts the program, and later exits with the program's exit status. The
+/// kernel kills all of these processes if this thread ends, even by SIGKILL.
+/// Fails: A step of the setup fails. If a permission is missing, the message says how to grant it.
+sim::Result<pid_t, std::string> start_sandbox(const Sandbox& sandbox, std::span<const int> trapped);
+
+/// Returns the reason why programs cannot be supervised on this machine, and what to do about it.
+/// The text begins with "cannot". Returns std::nullopt if there is no such reason.
+/// The function tries to start a sandbox.
+std::optional<std::string> find_obstacle();
+
+}  // namespace assize::supervisor

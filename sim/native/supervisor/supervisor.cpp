@@ -1,0 +1,93 @@
+#include "sim/native/supervisor/supervisor.h"
+
+#include <fmt/format.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+
+#include <utility>
+
+#include "sim/host.h"
+#include "sim/native/supervisor/calls/call.h"
+#include "sim/native/supervisor/thread_loop.h"
+#include "sim/scope_exit.h"
+#include "sim/simulation.h"
+
+namespace assize::supervisor {
+
+namespace {
+
+/// Returns an allowed processor that no other supervisor on this machine uses, or the current one
+/// if there is none. A supervisor claims its processor by binding an abstract socket.
+std::size_t claim_processor(const os::OwnedDescriptor& claim, const cpu_set_t& allowed) {
+    const auto current = static_cast<std::size_t>(sched_getcpu());
+    for (std::size_t i = 0; i < CPU_SETSIZE; ++i) {
+        const std::size_t processor = (current + i) % CPU_SETSIZE;
+        sockaddr_un name{.sun_family = AF_UNIX, .sun_path = {}};
+        fmt::format_to(name.sun_path + 1, "assize-processor-{}", processor);
+        if (CPU_ISSET(processor, &allowed) &&
+            bind(claim.get(), reinterpret_cast<sockaddr*>(&name), sizeof name) == 0)
+            return processor;
+    }
+    return current;
+}
+
+}  // namespace
+
+Supervisor::Supervisor(EventLoop& event_loop, SupervisorOptions given)
+    : loop(event_loop),
+      options(std::move(given)),
+      calls(options.call_log),
+      claim_of_processor_(socket(AF_UNIX, SOCK_DGRAM | SOCK_CLOEXEC, 0)) {
+    sched_getaffinity(0, sizeof processors_before_, &processors_before_);
+    cpu_set_t one{};
+    const std::size_t processor = claim_processor(claim_of_processor_, processors_before_);
+    CPU_SET(processor, &one);
+    sched_setaffinity(0, sizeof one, &one);
+}
+
+Supervisor::~Supervisor() {
+    sched_setaffinity(0, sizeof processors_before_, &processors_before_);
+}
+
+Program::Program(Supervisor& supervisor, Sandbox sandbox, std::string disk_folder)
+    : supervisor_(supervisor), sandbox_(std::move(sandbox)), disk_folder_(std::move(disk_folder)) {}
+
+sim::Result<int, std::string> Program::run(sim::Fiber& fiber) {
+    const pid_t first = TRY(start_sandbox(sandbox_, trapped_calls()));
+    const sim::Random random = fiber.host()
+                                   .simulation()
+                                   .random("supervisor")
+                                   .split(fiber.process().name(), fiber.incarnation().id().value());
+    Guest guest{.supervisor = supervisor_,
+                .name = fiber.process().name(),
+                .disk_folder = disk_folder_,
+                .costs = random.split("costs"),
+                .entropy = random.split("entropy")};
+    running_ = &guest;
+    const sim::ScopeExit at_end([&] {
+        running_ = nullptr;
+        end_process(guest, guest.processes.front());
+    });
+    sim::TaskGroup fibers(fiber);
+    start_thread(guest, fibers, add_process(guest, first), first);
+    guest.changed.wait_until(fiber, sim::Deadline::never(),
+                             [&] { return guest.processes.front().has_ended; });
+    return guest.exit_status;
+}
+
+void Program::terminate() {
+    if (!running_) return;
+    // The second process is the program. Before it exists, nothing can handle the signal.
+    if (running_->processes.size() < 2) {
+        running_->exit_status = 128 + SIGTERM;
+        return end_process(*running_, running_->processes.front());
+    }
+    const pid_t group = running_->processes.front().id;
+    for (const Process& each : running_->processes) {
+        if (!each.has_ended && each.id != group && getpgid(each.id) == group)
+            kill(each.id, SIGTERM);
+    }
+    announce_signal(*running_);
+}
+
+}  // namespace assize::supervisor

@@ -1,0 +1,161 @@
+#include "sim/native/supervisor/thread_loop.h"
+
+#include <fmt/format.h>
+
+#include <cerrno>
+#include <csignal>
+#include <cstring>
+
+#include "sim/host.h"
+#include "sim/native/os/subprocess.h"
+#include "sim/native/supervisor/calls/call.h"
+#include "sim/native/supervisor/clock_page.h"
+#include "sim/simulation.h"
+
+namespace assize::supervisor {
+
+namespace {
+
+constexpr std::int64_t kExitOfThread = 60;  // The number of the system call exit.
+
+/// The fiber of one thread. The real thread runs only inside Tracee::resume(), so everything else
+/// in the simulation stands still meanwhile.
+class ThreadLoop {
+public:
+    ThreadLoop(sim::Fiber& fiber, Guest& guest, sim::TaskGroup& fibers, Thread& thread)
+        : fiber_(fiber), guest_(guest), fibers_(fibers), thread_(thread), tracee_(thread.tracee) {}
+
+    void run();
+
+private:
+    void spend_time();
+    void on_call();
+    void on_child(Stop stop);
+    void on_exec();
+    int on_signal();
+    void on_sleep();
+    void on_exit();
+
+    sim::Fiber& fiber_;
+    Guest& guest_;
+    sim::TaskGroup& fibers_;
+    Thread& thread_;
+    Tracee& tracee_;
+};
+
+void ThreadLoop::run() {
+    spend_time();
+    for (int signal = 0; tracee_.id() != 0;) {
+        if (thread_.process.runs_program) update_clock_page(tracee_, fiber_);
+        switch (const Stop stop = tracee_.resume(std::exchange(signal, 0))) {
+            case Stop::kCall: on_call(); break;
+            case Stop::kChild:
+            case Stop::kVfork: on_child(stop); break;
+            case Stop::kSignal: signal = on_signal(); break;
+            case Stop::kAsleep: on_sleep(); break;
+            case Stop::kExit: on_exit(); break;
+            case Stop::kExec: on_exec(); break;
+            case Stop::kBusy:
+                guest_.supervisor.is_repeatable = false;
+                guest_.report("computed for so long without a system call that it was interrupted");
+                fiber_.sleep(sim::Duration::milliseconds(1));
+                break;
+            case Stop::kStep:
+            case Stop::kNew: break;
+        }
+    }
+}
+
+void ThreadLoop::spend_time() {
+    const SupervisorOptions& options = guest_.supervisor.options;
+    const sim::Duration now = fiber_.now().since_origin();
+    if (now - std::exchange(guest_.called_at, now) > options.call_cost * 2)
+        guest_.calls_in_a_row = 0;
+    if (++guest_.calls_in_a_row <= options.free_calls) return;
+    const sim::Duration half = options.call_cost / 2;
+    fiber_.sleep(guest_.costs.between(half, half * 3));
+}
+
+void ThreadLoop::on_call() {
+    Call call(fiber_, guest_, thread_);
+    const CallRow& row = row_of_call(call.number());
+    spend_time();
+    // Nothing else runs between the end of the handler and the real call. So if the handler has
+    // found that the call will not block, that is still true.
+    const Answer answer = row.handler(call);
+    if (answer) call.set_result(*answer);
+    // The arguments of a copy of the supervisor contain its randomized addresses.
+    if (!thread_.process.runs_program) return;
+    guest_.supervisor.calls.add(fiber_.host().simulation().now(), thread_.label, row.name, call[0],
+                                call.written);
+}
+
+void ThreadLoop::on_child(Stop stop) {
+    const pid_t child = tracee_.message();
+    Tracee(child, sim::Duration::max()).await_stop();
+    const bool is_thread = tgkill(thread_.process.id, child, 0) == 0;
+    Process& process = is_thread ? thread_.process : add_process(guest_, child);
+    process.runs_program = thread_.process.runs_program;
+    start_thread(guest_, fibers_, process, child);
+    if (stop != Stop::kVfork) return;
+    guest_.changed.wait_until(fiber_, sim::Deadline::never(),
+                              [&] { return process.has_called_exec || process.has_ended; });
+}
+
+void ThreadLoop::on_exec() {
+    Process& process = thread_.process;
+    for (Thread& other : process.threads) {
+        if (&other == &thread_) continue;
+        other.tracee.reap();
+        other.woken.notify_all();
+    }
+    process.runs_program = process.has_called_exec = true;
+    guest_.changed.notify_all();
+    if (!install_clock_page(tracee_, guest_.entropy)) on_exit();
+}
+
+/// Returns the signal to deliver, or 0.
+int ThreadLoop::on_signal() {
+    if (emulate_time_stamp_counter(tracee_, fiber_)) {
+        // A loop that watches the counter must see it advance.
+        fiber_.sleep(sim::Duration::microseconds(1));
+        return 0;
+    }
+    const int signal = tracee_.signal();
+    if (signal < SIGSTOP || signal > SIGTTOU) return signal;
+    guest_.report(fmt::format("got SIG{}, which was ignored", sigabbrev_np(signal)));
+    return 0;
+}
+
+void ThreadLoop::on_sleep() {
+    Call call(fiber_, guest_, thread_);
+    guest_.report(fmt::format("waited in system call {}, which is not supported", call.number()));
+    call.set_result(-ENOSYS);
+    spend_time();
+}
+
+void ThreadLoop::on_exit() {
+    Process& process = thread_.process;
+    if (tracee_.registers().orig_rax == kExitOfThread && process.living_threads() > 1) {
+        if (tracee_.id() != process.id) {
+            tracee_.reap();
+            return wake_changed_futexes(process);  // For pthread_join().
+        }
+        guest_.report("ended its first thread before its other threads, which is not supported");
+    }
+    if (&process == &guest_.processes.front())
+        guest_.exit_status = os::shell_status_of(tracee_.message());
+    end_process(guest_, process);
+}
+
+}  // namespace
+
+void start_thread(Guest& guest, sim::TaskGroup& fibers, Process& process, pid_t id) {
+    const std::string number = fmt::format("{}/{}", guest.name, ++guest.threads_started);
+    process.threads.emplace_back(Tracee(id, guest.supervisor.options.patience), process, number);
+    fibers.spawn([&guest, &fibers, &thread = process.threads.back()](sim::Fiber& fiber) {
+        ThreadLoop(fiber, guest, fibers, thread).run();
+    });
+}
+
+}  // namespace assize::supervisor

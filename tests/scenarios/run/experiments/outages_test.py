@@ -1,0 +1,310 @@
+"""Each kind of outage has its length and its cause, and shrinks with the advice that it gets.
+
+Usage: outages_test.py ASSIZE
+"""
+
+import json
+import pathlib
+import re
+import subprocess
+import sys
+import tempfile
+import unittest
+
+ASSIZE = None
+TABLE = pathlib.Path(__file__).parents[4] / "checkers/explain/advice/advice_for_outages.cpp"
+
+WRITER = """topic = [{ name = "t", assignment = [[1, 2, 3]] }]
+producer = [{ topic = "t", rate = 5 }]
+"""
+GROUP = WRITER + 'consumer = [{ group = "g", topics = ["t"], commit = "after" }]\n'
+TRANSACTIONS = """topic = [{ name = "t" }]
+producer = [{ topic = "t", rate = 5, transactional_id = "pay" }, { topic = "t", rate = 5 }]
+consumer = [{ topics = ["t"], config = { "isolation.level" = "read_committed" } }]
+"""
+FEW_PARTITIONS = ["cluster.config.offsets.topic.num.partitions=1",
+                  "cluster.config.transaction.state.log.num.partitions=1"]
+NEW_PROTOCOL = ["consumer.0.config.group.protocol=consumer"]
+ZOOKEEPER = ["cluster.zookeepers=3"]
+
+
+def faults(seconds, *tables):
+    listed = ", ".join("{ %s }" % each for each in tables)
+    return f'phases = {{ faults = "{seconds}s" }}\nfault = [{listed}]\n'
+
+
+def crash(target, seconds):
+    return f'at = "5s", crash = {json.dumps(target)}, for = "{seconds}s"'
+
+
+NO_COORDINATOR = GROUP + faults(60, crash("coordinator(g)", 50))
+MEMBER_RESTARTS = GROUP + faults(60, crash("consumer-1", 1))
+NO_MAJORITY = """topic = [{ name = "t", assignment = [[1, 2, 3], [2, 3, 1]] }]
+producer = [{ topic = "t", rate = 2, keys = 20 }]
+""" + faults(155, crash(["controller-101", "controller-102", "broker-1"], 150))
+MEMBER_DIES = GROUP + faults(60, crash("member(g, 0)", 55))
+TWO_MEMBERS = ["consumer.0.count=2", "topic.0.assignment=[[1, 2, 3], [2, 3, 1]]",
+               "producer.0.keys=20"]
+FOLLOWER_DIES = WRITER + faults(35, crash("broker-2", 30))
+LEADER_DIES = WRITER + faults(35, crash("broker-1", 30))
+TRANSACTION_COORDINATOR_DIES = TRANSACTIONS + faults(45, crash("coordinator(pay)", 40))
+
+# By the key of the advice: a scenario, its settings, the kind of outage, words of its cause, the
+# least seconds that it takes, and the most that it takes with the advice.
+CASES = {
+    "replication.factor": (
+        LEADER_DIES, ["topic.0.assignment=[[1]]"], "no_leader", "t-0 has no other replica", 30, 10),
+    "offsets.topic.replication.factor": (
+        NO_COORDINATOR, ["cluster.config.offsets.topic.replication.factor=1"],
+        "no_group_coordinator", "__consumer_offsets-0 has no other replica", 50, 10),
+    "transaction.state.log.replication.factor": (
+        TRANSACTION_COORDINATOR_DIES, ["cluster.config.transaction.state.log.replication.factor=1",
+                                       "cluster.config.transaction.state.log.min.isr=1"],
+        "no_transaction_coordinator", "__transaction_state-0 has no other replica", 40, 10),
+    "min.insync.replicas": (
+        FOLLOWER_DIES, ["topic.0.config.min.insync.replicas=3"], "below_min_isr",
+        "broker-2 was down (crashed), which left 2 of 3 replicas in sync", 20, 0),
+    "transaction.state.log.min.isr": (
+        TRANSACTIONS + faults(45, crash("broker-2", 40)),
+        ["cluster.config.transaction.state.log.min.isr=3"],
+        "no_transaction_coordinator", "transaction.state.log.min.isr=3", 30, 10),
+    "broker.session.timeout.ms": (
+        FOLLOWER_DIES, [], "stalled_isr", "broker.session.timeout.ms=9000", 7, 6.5),
+    "zookeeper.session.timeout.ms": (
+        LEADER_DIES, ZOOKEEPER, "no_leader", "zookeeper.session.timeout.ms=18000", 12, 9),
+    "replica.lag.time.max.ms": (
+        WRITER + faults(60, 'at = "5s", cut = { from = ["broker-1"], to = ["broker-2"] }'),
+        [], "stalled_isr", "was cut off from broker-1", 30, 16),
+    "controller.quorum.voters": (
+        NO_MAJORITY, [], "no_controller", "2 of 3 controllers were down", 150, 10),
+    "zookeeper.connect": (
+        WRITER + faults(35, crash(["zookeeper-1", "zookeeper-2"], 30)), ZOOKEEPER, "no_controller",
+        "2 of 3 ZooKeeper servers were down, so the ensemble had no quorum", 30, 10),
+    "group.instance.id": (
+        MEMBER_RESTARTS, [], "dead_member", "session.timeout.ms=45000", 42, 1.1),
+    "session.timeout.ms": (
+        MEMBER_DIES, TWO_MEMBERS, "dead_member", "session.timeout.ms=45000", 42, 13),
+    "group.consumer.session.timeout.ms": (
+        MEMBER_DIES, TWO_MEMBERS + NEW_PROTOCOL, "dead_member",
+        "group.consumer.session.timeout.ms=45000", 40, 20),
+    "max.poll.records": (
+        GROUP + 'phases = { faults = "70s" }\n',
+        ["consumer.0.count=3", "topic.0.assignment=[[1, 2, 3], [2, 3, 1]]",
+         "producer.0.partition=0",
+         "producer.0.records=150", "producer.0.rate=100", "consumer.0.processing=200ms",
+         'consumer.0.joins=["0s", "0s", "10s"]'],
+        "rebalance", "the records of its last poll()", 15, 0),
+    "transaction.timeout.ms": (
+        TRANSACTIONS + faults(85, crash("producer-1", 80)), [], "open_transaction",
+        "transaction.timeout.ms=60000", 60, 21),
+}
+
+
+def settings_for(advice):
+    """Returns the arguments of --set that follow an advice."""
+    key, value, where = advice["key"], advice["proposed"], advice["where"]
+    if where == "cluster":
+        nodes = "zookeepers" if key == "zookeeper.connect" else "controllers"
+        return [f"cluster.{nodes}={value.split()[0]}"]
+    if key == "replication.factor":
+        return [f"topic.0.assignment={[list(range(1, int(value) + 1))]}"]
+    if key == "group.consumer.session.timeout.ms":  # Its cost names the second key.
+        return [f"cluster.config.{key}={value}",
+                f"cluster.config.group.consumer.min.session.timeout.ms={value}"]
+    if where == "controllers":
+        return [f"cluster.nodes.controller-{each}.config.{key}={value}" for each in (101, 102, 103)]
+    table = "cluster" if where == "brokers" else re.match("[a-z]+", where)[0] + ".0"
+    return [f"{table}.config.{key}={value}"]
+
+
+def run(scenario, settings=(), exit_code=0, reruns=True):
+    """Returns the page as one line, and verdict.json."""
+    with tempfile.TemporaryDirectory() as folder:
+        pathlib.Path(folder, "s.toml").write_text(scenario)
+        arguments = [f"--set={each}" for each in FEW_PARTITIONS + list(settings)]
+        arguments += [] if reruns else ["--max-rerun-events=0"]
+        done = subprocess.run([ASSIZE, "run", "s.toml", "--seed", "1", *arguments], cwd=folder,
+                              capture_output=True, text=True)
+        assert done.returncode == exit_code, done.stdout + done.stderr
+        verdict = json.loads(pathlib.Path(folder, "out/s-1/verdict.json").read_text())
+    return " ".join(done.stdout.split()), verdict
+
+
+def seconds(span):
+    return (span[1] - span[0]) / 1000
+
+
+def longest(verdict, kind):
+    outages = verdict["account"]["cluster_outages"]
+    return next((each for each in outages if each["kind"] == kind), None)
+
+
+class Outages(unittest.TestCase):
+    def test_each_row_of_the_table_of_advice_has_a_case(self):
+        keys = re.findall(r'^    \{"([a-z.]+)",', TABLE.read_text(), re.M)
+        self.assertEqual(set(keys), set(CASES))
+
+    def test_an_outage_has_its_cause_and_shrinks_with_its_advice(self):
+        for key, (scenario, settings, kind, cause, before, after) in CASES.items():
+            with self.subTest(key):
+                # This test runs each candidate itself, and measures the state of the cluster.
+                page, verdict = run(scenario, settings, reruns=False)
+                outage = longest(verdict, kind)
+                self.assertIsNotNone(outage, page)
+                self.assertIn(cause, outage["cause"])
+                self.assertIn(outage["cause"], page)
+                self.assertGreaterEqual(seconds(outage["longest_ms"]), before, page)
+                advice = [each for each in verdict["advice"] if each["key"] == key]
+                self.assertTrue(advice, page)
+                page, verdict = run(scenario, settings + settings_for(advice[0]), reruns=False)
+                outage = longest(verdict, kind)
+                self.assertLessEqual(seconds(outage["longest_ms"]) if outage else 0, after, page)
+
+    def test_a_producer_that_waits_for_a_silent_leader_needs_a_shorter_request_timeout(self):
+        silent = WRITER + faults(50, 'at = "5s", power_loss = "broker-1", for = "45s"')
+        page, verdict = run(silent)
+        self.assertIn("writes stopped for 30 s", page)
+        self.assertEqual(verdict["advice"][0]["key"], "request.timeout.ms")
+        _, verdict = run(silent, settings_for(verdict["advice"][0]))
+        self.assertLess(seconds(verdict["account"]["longest_write_outage"]["span_ms"]), 13)
+
+    def test_an_outage_names_the_later_stops_of_its_broker(self):
+        again = [f'at = "{at}s", crash = "broker-1", for = "9950ms"' for at in (5, 15, 25)]
+        page, _ = run(WRITER + faults(40, *again), ["topic.0.assignment=[[1]]"])
+        self.assertIn("broker-1 was down (crashed) and stopped 2 more times", page)
+
+    def test_the_steps_show_the_stops_of_nodes_that_no_fault_names(self):
+        page, _ = run(WRITER + faults(20, 'at = "1s", disk_full = "broker-1", for = "15s"'))
+        self.assertRegex(page, r"is full for 15 s\. 2 [\d.]+ s broker-1 stops")
+        page, _ = run(WRITER + faults(60, 'at = "1s", rolling_restart = { target = "brokers" }'))
+        self.assertRegex(page, r"rolling restart .*( s broker-\d stops\..*){3}")
+
+    def test_a_group_without_a_coordinator_reads_nothing_while_producers_write(self):
+        page, verdict = run(NO_COORDINATOR, ["cluster.config.offsets.topic.replication.factor=1"])
+        self.assertIn("reads stopped for 41 s (the run passes) Group g had no coordinator", page)
+        self.assertIn("Set offsets.topic.replication.factor=3 on the brokers (it is 1 now)", page)
+        wait = verdict["account"]["longest_read_outage"]
+        self.assertEqual((wait["client"], wait["topic"], wait["kind"]),
+                         ("group g", "t", "no_group_coordinator"))
+        self.assertGreater(seconds(wait["span_ms"]), 39)
+
+    def test_without_a_controller_no_leader_is_elected_and_no_isr_shrinks(self):
+        page, verdict = run(NO_MAJORITY)
+        self.assertRegex(page, r"No controller was active for 15\d s, because 2 of 3 controllers")
+        self.assertRegex(page, r"writes stopped for 1[56]\d s \(.*?\) t-0 had no leader, because "
+                               r"[^.]* no controller could elect")
+        self.assertRegex(page, r"t-1 acknowledged nothing with acks=all for 1\d\d s, "
+                               r"because [^.]* the ISR cannot shrink")
+        wait = verdict["account"]["longest_write_outage"]
+        self.assertGreater(seconds(wait["span_ms"]), 145)
+
+    def test_a_stalled_isr_holds_up_only_consumers_if_no_producer_waits_for_it(self):
+        page, _ = run(FOLLOWER_DIES, ["producer.0.config.acks=1"])
+        self.assertIn("t-0 gave consumers no new record for", page)
+
+    def test_a_wait_for_a_deleted_topic_is_not_blamed_on_another_fault(self):
+        page, _ = run(WRITER + faults(10, 'at = "4s", delete_topic = "t"', crash("broker-3", 2)),
+                      ["cluster.config.auto.create.topics.enable=false"])
+        self.assertRegex(page, r"writes stopped for at least \d+ s \(.*?\) t(-0)? was deleted")
+
+    def test_a_cluster_whose_controller_zookeeper_has_lost_is_stuck(self):
+        page, _ = run(WRITER + faults(5, 'at = "1s", wipe = "zookeepers", for = "1s"'), ZOOKEEPER)
+        self.assertRegex(page, "^STUCK: .* ZooKeeper has lost /controller.*zookeeper-data-lost")
+
+    def test_records_that_no_replica_has_are_lost_even_without_a_leader(self):
+        page, verdict = run(WRITER + faults(5, 'at = "1s", wipe = "brokers", for = "1s"'))
+        self.assertRegex(page, r"^DATA LOST: (\d+) of \1 acknowledged records")
+        self.assertNotIn("could not be checked", page)
+        self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
+
+    def test_no_more_copies_are_advised_for_a_record_that_was_never_written(self):
+        error = 'api = "Produce", fate = "error", error = "DUPLICATE_SEQUENCE_NUMBER", count = 1'
+        _, verdict = run(WRITER + faults(5, 'at = "1s", message = { %s }' % error))
+        self.assertEqual((verdict["account"]["lost"], verdict["advice"]), (1, []))
+
+    def test_a_refused_commit_had_no_effect_although_the_next_one_wrote_its_offset(self):
+        error = 'api = "OffsetCommit", fate = "error", error = "REBALANCE_IN_PROGRESS", count = 1'
+        _, verdict = run(GROUP + faults(20, 'at = "8s", message = { %s }' % error),
+                         ["producer.0.records=3", "consumer.0.commit=auto"])
+        refused = [(each["applied"], each["not_applied"]) for each in verdict["errors"]
+                   if (each["request"], each["outcome"]) == ("commit_offset", "fail")]
+        self.assertEqual(refused, [(0, 1)])
+
+    def test_a_pipeline_does_not_wait_for_the_output_from_which_it_restored_its_state(self):
+        scenario = """topic = [{ name = "t" }, { name = "u" }]
+producer = [{ topic = "t", rate = 5 }]
+pipeline = [{ name = "p", from = ["t"], to = "u" }]
+""" + faults(40, 'at = "5s", pause = "p-1", for = "3s"')
+        _, verdict = run(scenario)
+        wait = verdict["account"]["longest_read_outage"]
+        self.assertEqual((wait["topic"], wait["cause"]), ("t", "p-1 was paused"))
+        self.assertLess(seconds(wait["span_ms"]), 3.5)
+
+    def test_a_consumer_with_an_expired_certificate_waits_for_that_and_not_for_a_rebalance(self):
+        scenario = WRITER + """consumer = [{ group = "g", topics = ["t"], user = "app" }]
+security.protocol = "ssl"
+security.user = [{ name = "app" }]
+security.certificate = [{ of = "app", lifetime = "6s" }]
+""" + faults(40, 'at = "8s", reset = { from = ["consumer-1"], to = ["brokers"] }')
+        account = run(scenario)[1]["account"]
+        self.assertRegex(account["longest_read_outage"]["cause"],
+                         "^consumer-1 had no access: .* certificate CN=app, because it expired")
+        self.assertEqual(account["cluster_outages"], [])
+
+    def test_an_advertised_address_that_clients_cannot_reach_is_named_and_fixed(self):
+        scenario = WRITER + """[cluster.nodes.broker-1.config]
+"advertised.listeners" = "PLAINTEXT://%s:9092"
+"""
+        one_replica = ["topic.0.assignment=[[1]]"]
+        _, verdict = run(scenario % "localhost", one_replica)
+        cause = "broker-1, which advertises the unreachable address localhost:9092"
+        self.assertIn(cause, verdict["account"]["longest_write_outage"]["cause"])
+        sends = next(each for each in verdict["properties"] if each["name"] == "liveness.sends-end")
+        self.assertIn(cause, sends["summary"])
+        self.assertEqual([(each["where"], each["proposed"]) for each in verdict["advice"]],
+                         [("broker-1", "PLAINTEXT://broker-1:9092")])
+        self.assertEqual(run(scenario % "broker-1", one_replica)[1]["advice"], [])
+
+    def test_a_producer_stays_on_a_leader_that_it_cannot_reach_until_its_request_times_out(self):
+        cut = 'at = "5s", cut = { from = ["broker-1"], to = ["controllers", "producer-1"] }'
+        _, verdict = run(WRITER + faults(50, cut))
+        self.assertIn("from broker-1 until request.timeout.ms=30000",
+                      verdict["account"]["longest_write_outage"]["cause"])
+
+    def test_a_broker_that_restarts_at_once_waits_for_its_old_session(self):
+        _, verdict = run(WRITER + faults(20, crash("broker-1", 1)), ["topic.0.assignment=[[1]]"])
+        self.assertIn("could not register until its old session had expired",
+                      longest(verdict, "no_leader")["cause"])
+
+    def test_a_session_of_zookeeper_starts_again_when_the_quorum_is_back(self):
+        scenario = WRITER + faults(70, crash(["zookeeper-1", "zookeeper-2"], 30),
+                                   crash("controller", 60))
+        self.assertIn("the old controller's session expired only after zookeeper.session",
+                      longest(run(scenario, ZOOKEEPER)[1], "no_controller")["cause"])
+
+    def test_the_partitions_of_a_member_that_leaves_wait_for_a_rebalance(self):
+        _, verdict = run(GROUP + 'phases = { faults = "20s" }\n',
+                         TWO_MEMBERS + ['consumer.0.leaves=["8s", "19s"]'])
+        self.assertIn("rebalance", verdict["account"]["longest_read_outage"]["cause"])
+
+    def test_no_setting_is_advised_that_the_operator_has_already_made(self):
+        raised = 'at = "1s", alter_topic = { topic = "t", config = { "min.insync.replicas" = 2 } }'
+        loss = ['at = "3s", cut = { from = ["broker-1"], to = ["broker-2", "broker-3"] }',
+                'at = "4s", crash = "broker-1", for = "15s"']
+        _, verdict = run(WRITER + faults(25, raised, *loss), ["producer.0.config.acks=1"])
+        self.assertGreater(verdict["account"]["lost"], 0)
+        self.assertNotIn("min.insync.replicas", [each["key"] for each in verdict["advice"]])
+
+    def test_joins_transactions_and_slow_applications_are_no_outages(self):
+        joining = ["consumer.0.count=3", 'consumer.0.joins=["0s", "5s", "10s"]',
+                   "consumer.0.processing=150ms"]
+        for scenario, settings in [(GROUP, joining), (TRANSACTIONS, []),
+                                   (GROUP, joining + NEW_PROTOCOL)]:
+            page, verdict = run(scenario + 'phases = { faults = "20s" }\n', settings)
+            self.assertNotRegex(page, " (outages|waits|advice) ")
+            self.assertEqual(verdict["account"]["cluster_outages"], [])
+
+
+if __name__ == "__main__":
+    ASSIZE = str(pathlib.Path(sys.argv.pop(1)).resolve())
+    unittest.main()

@@ -39,7 +39,8 @@ class InventedErrors(unittest.TestCase):
         path = self.folder / "s.toml"
         path.write_text(f'{CLIENTS}\n[[fault]]\nat = "{at}"\nmessage = {{ {keys} }}\n')
         return subprocess.run([PROGRAM, "run", path, "--seed", "1", "--out", self.folder / "out",
-                               *options], capture_output=True, text=True, check=False)
+                               "--max-rerun-events=0", *options],
+                              capture_output=True, text=True, check=False)
 
     def verdict(self, keys: str, *options, at: str = "0s", exit_code: int = 0) -> dict:
         result = self.run_with(keys, "--json", *options, at=at)

@@ -36,6 +36,8 @@ class OrdinaryTest(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
 
     def assize(self, exit_code: int, *arguments) -> subprocess.CompletedProcess:
+        if arguments[0] == "run":  # The further runs cannot change a verdict.
+            arguments += ("--max-rerun-events=0",)
         done = subprocess.run([PROGRAM, *map(str, arguments)], cwd=self.folder, text=True,
                               capture_output=True, check=False)
         self.assertEqual(done.returncode, exit_code, done.stdout[:3000] + done.stderr)

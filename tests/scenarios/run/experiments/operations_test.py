@@ -47,6 +47,8 @@ class Operations(unittest.TestCase):
 
     def report(self, name, *settings, exit_code=0):
         options = [f"--set={each}" for each in settings]
+        if options:  # Only the advice for the unchanged incidents is checked.
+            options = [*options, "--max-rerun-events=0"]
         return " ".join(self.assize("run", name, *options, exit_code=exit_code).split())
 
     def events(self, kind):

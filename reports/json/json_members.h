@@ -35,10 +35,10 @@ public:
     using Json = nlohmann::ordered_json;
     enum class Direction : bool { kWrite, kRead };
 
-    /// `path` identifies this value in error messages, for example "properties[1].witness". The
-    /// path of the root is empty.
-    JsonMembers(Json& json, Direction direction, std::string path = "")
-        : json_(json), direction_(direction), path_(std::move(path)) {}
+    /// `location` identifies this value in error messages, for example "properties[1].witness". The
+    /// location of the root is empty.
+    JsonMembers(Json& json, Direction direction, std::string location = "")
+        : json_(json), direction_(direction), path_(std::move(location)) {}
 
     bool is_reading() const { return direction_ == Direction::kRead; }
 

@@ -24,7 +24,8 @@ notes = open(os.environ["ASSIZE_APP_DIR"] + "/" + copy, "a+", buffering=1)
 notes.seek(0)
 is_first = not notes.read()
 print("start", file=notes)
-print(os.environ["ASSIZE_URL"] + "/#token=" + os.environ["ASSIZE_TOKEN"], flush=True)
+# print() can write the line feed separately, and then the lines of two copies run together.
+os.write(1, os.path.expandvars("$ASSIZE_URL/#token=$ASSIZE_TOKEN\\n").encode())
 def write():
     print(write_to_leader(ports, batch(os.urandom(8))), file=notes)
 """
@@ -124,7 +125,7 @@ class Application(ServeTest):
         path = self.folder / "bare.toml"
         path.write_text('[phases]\nwarm_up = "0s"\n[[fault]]\nat = "0s"\npause = "random leader"')
         server = self.serve(path, "--", "sh", "-c",
-                            "echo x | kcat -P -b $KAFKA_BOOTSTRAP_SERVERS -t made")
+                            "echo x | kcat -P -b $KAFKA_BOOTSTRAP_SERVERS -t made; sleep 1000")
         server.wait_for("Fault started: pause broker-")
         self.assert_replays(server, server.stop(INTERRUPTED))
 

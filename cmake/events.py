@@ -14,8 +14,8 @@ Tabs separate the columns of a table. A line has one of these forms:
     # TEXT                                  A comment that is not copied.
 
 In the trace, an event has the name of its struct in snake case, and a field has the name of its
-member. "by as by_ns" gives a field another name. The names and the order of the fields are part of
-the trace and of its hash.
+member. "by as by_ns" gives a field another name, and "as" does the same for an event. The names and
+the order of the fields are part of the trace and of its hash.
 """
 
 import re
@@ -37,6 +37,7 @@ def literal(text: str) -> str:
 @dataclass
 class Event:
     struct: str
+    name: str  # In the trace.
     meaning: str
     members: list[str] = field(default_factory=list)  # Lines of C++.
     fields: dict[str, str] = field(default_factory=dict)  # The visitor's call for each name.
@@ -53,9 +54,8 @@ class Event:
         self.fields[name] = f'field("{name}", &{self.struct}::{member}, {literal(meaning)});'
 
     def __str__(self) -> str:
-        name = re.sub(r"\B(?=[A-Z])", "_", self.struct).lower()
         body = [
-            f'static constexpr std::string_view kName = "{name}";',
+            f'static constexpr std::string_view kName = "{self.name}";',
             f"static constexpr std::string_view kMeaning = {literal(self.meaning)};",
             *self.members,
             "template <class Visitor>",
@@ -117,11 +117,13 @@ class Table:
             case [text] if not text or text.startswith("//"):
                 if self._header:
                     self._header.parts.append(text)
-            case ["event", struct, meaning] if self._header:
+            case ["event", names, meaning] if self._header:
+                struct, _, name = names.partition(" as ")
                 if struct in self._structs or not re.fullmatch(r"[A-Z][A-Za-z0-9]*", struct):
                     raise BadTable(f'expected a new name in PascalCase, not "{struct}"')
                 self._structs.add(struct)
-                self._event = Event(struct, meaning)
+                name = name or re.sub(r"\B(?=[A-Z])", "_", struct).lower()
+                self._event = Event(struct, name, meaning)
                 self._header.parts.append(self._event)
             case ["", names, declaration, meaning] if self._event and declaration:
                 self._event.add_field(names, declaration, meaning)
